@@ -89,10 +89,10 @@ const lessonFrames = async (page: Page): Promise<readonly Measurement[]> => {
     await page.locator(selector).waitFor();
     return page.evaluate(framesWhile(selector));
   };
-  await page.goto(new URL("#lesson/raft-log/1", studio.url).href, { waitUntil: "commit" });
+  await page.goto(new URL("#lesson/raft-log/6", studio.url).href, { waitUntil: "commit" });
   const drawn = await page.waitForFunction('document.querySelector(".space-time .drawing svg") && performance.now()');
   const firstMs = Number(await drawn.jsonValue());
-  const step = await timesWhile(".space-time[data-is-over=false]");
+  const step = await timesWhile(".space-time[data-is-playing=true]");
   await page.goto(new URL("#lesson/raft-log/play", studio.url).href);
   await page.getByRole("button", { name: "Free play" }).click();
   return [

@@ -7,7 +7,7 @@ import { join, relative, sep } from "node:path";
 import { pathToFileURL } from "node:url";
 import { rolldown } from "rolldown";
 import { dts } from "rolldown-plugin-dts";
-import { isExternal, notices, packageLoader } from "./bundled-packages.mjs";
+import { fontStyle, isExternal, notices, packageLoader } from "./bundled-packages.mjs";
 import { chunkNames } from "./chunks.mjs";
 import { markDeprecated } from "./deprecations.mjs";
 import { entries, packageVersion, root, typedEntries } from "./entries.mjs";
@@ -128,6 +128,7 @@ function writePage(version) {
     readFileSync(join(from, name), "utf8"),
   );
   writeFileSync(join(dist, "studio", "studio.css"), styles.join("\n"));
+  writeFileSync(join(dist, "studio", "font.css"), fontStyle());
 }
 
 mkdirSync(dist, { recursive: true });

@@ -20,11 +20,23 @@ const bundledPackages = [
 export const isExternal = (id) =>
   /^[^./\0]/.test(id) && !isAbsolute(id) && !bundledPackages.some((name) => `${id}/`.startsWith(`${name}/`));
 
+const fontPackage = "@fontsource-variable/inter";
+
+const licenceOf = (name) => readFileSync(join(root, "node_modules", name, "LICENSE"), "utf8").trim();
+
+/** The Latin letters of the studio's font. A hosted studio has no other file with their licence. */
+export function fontStyle() {
+  const font = readFileSync(
+    join(root, "node_modules", fontPackage, "files", "inter-latin-wght-normal.woff2"),
+    "base64",
+  );
+  const face = `font-family: Inter; font-weight: 100 900; src: url("data:font/woff2;base64,${font}");`;
+  return `/*! ${licenceOf(fontPackage)} */\n@font-face { ${face} }\n`;
+}
+
 /** The licences, which must accompany the code. */
 export const notices = () =>
-  bundledPackages
-    .map((name) => `${name}\n\n${readFileSync(join(root, "node_modules", name, "LICENSE"), "utf8").trim()}\n`)
-    .join(`\n${"-".repeat(80)}\n\n`);
+  [...bundledPackages, fontPackage].map((name) => `${name}\n\n${licenceOf(name)}\n`).join(`\n${"-".repeat(80)}\n\n`);
 
 /**
  * Converts a CommonJS package to one ES module. The bundler's own conversion offers no `require` for Node's modules in

@@ -53,7 +53,7 @@ const models = async (page) => {
 const views = {
   course: ["", (page) => page.locator(".cover").waitFor()],
   story: ["#story", story],
-  lesson: ["#lesson/paxos/4", (page) => page.locator(".state svg").waitFor()],
+  lesson: ["#lesson/paxos/4", (page) => page.getByRole("button", { name: "Whole step" }).click()],
   example: ["#broadcast/causal-waiting", (page) => page.locator("canvas").waitFor()],
   causality: ["#registers/abd", causality],
   steps: [

@@ -16,6 +16,7 @@ export {
   arrives,
   arrivesAgain,
   at,
+  byStudent,
   calls,
   crashes,
   cutsOff,

@@ -46,9 +46,9 @@ describe.each([
   ["a lecturer", ownLessons, ownLinks],
 ] as const)("playground links of 0.4.0 to the lessons of %s", (_name, known, lines) => {
   it.each([...new Set(lines.map((line) => addressIn(line).id))])("the links to %s lead to the same runs", (id) => {
-    const lesson = known.find((one) => one.id === id)!;
+    const lessonOf = (line: string) => known.find((one) => one.id === placeOf(id, "play", addressIn(line).moves).id)!;
     const released = lines.filter((line) => addressIn(line).id === id);
-    const outcomes = released.map((line) => `${linkIn(line)} ${outcomeOf(lesson, addressIn(line).moves!)}`);
+    const outcomes = released.map((line) => `${linkIn(line)} ${outcomeOf(lessonOf(line), addressIn(line).moves!)}`);
     expect(outcomes).toEqual(released.map(withTodaysOutcome));
   });
 });

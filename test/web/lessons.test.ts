@@ -56,6 +56,11 @@ const win = async (page: Page, solution: readonly string[]): Promise<void> => {
 
 const drawingOfStep = (at: number): string => `main[data-step="${at + 1}"] .space-time :is(.drawing > svg, .points)`;
 
+/** Presses the way on until the step is over. */
+const finishStep = async (page: Page): Promise<void> => {
+  while ((await page.locator("[data-is-over=false]").count()) > 0) await page.locator(".pager .go").click();
+};
+
 const titleOf = (page: Page) => page.locator(".caption h2").evaluate((title) => title.firstChild!.textContent);
 
 /** Presents the step on a projector of 1024 by 768 pixels, and returns to the page. */
@@ -119,11 +124,12 @@ describe.each([
     const ruleStep = steps.findLastIndex(({ part }) => part !== "play");
     // Axe takes most of the time, so it sees one step of each lesson, and each site another kind of step.
     const audited = site === "served" ? steps.findIndex(({ question }) => question) : ruleStep;
-    for (const [at, { title, question, verdict, game }] of steps.entries()) {
-      if (at > 0) await page.locator(".pager .primary").click();
+    for (const [at, { title, question, verdict, game, goal }] of steps.entries()) {
+      if (at > 0) await page.locator(".pager .go").click();
       await page.locator(drawingOfStep(at)).waitFor();
       expect(await titleOf(page)).toBe(title);
       await page.waitForURL(({ hash }) => hash === `#lesson/${id}/${ids[at]}`);
+      await finishStep(page);
       const main = page.locator("main[data-main=state] .state, main:not([data-main=state]) .space-time");
       const picture = (await main.boundingBox())!;
       expect(picture.y + picture.height, title).toBeLessThan(viewport.height);
@@ -134,9 +140,11 @@ describe.each([
       if (question !== undefined) await click(page, question.options.find(({ isRight }) => isRight)!.text);
       if (at === 0) expect(await page.locator(".exercise").count()).toBe(0);
       if (at === audited || game !== undefined) expect(await seriousFindings(page)).toEqual([]);
+      if (at === ruleStep) await expectToFitProjector(page);
+      if (goal !== undefined) await click(page, "Try it yourself");
+      if (goal !== undefined) await settled(page);
       if (at !== ruleStep) continue;
-      await expectToFitProjector(page);
-      await click(page, "Sum it up: the rule");
+      await page.locator(".pager .go").click();
       expect(await page.locator(".rule").textContent()).toContain(rule);
       const card = (await page.locator(".rule").boundingBox())!;
       expect(card.y + card.height).toBeLessThan(viewport.height - 60);
@@ -148,7 +156,7 @@ describe.each([
       exercises.filter(({ lesson }) => lesson === id).map(({ name }) => `npx quorate exercise start ${name}`),
     );
     const next = lessons[lessons.findIndex((one) => one.id === id) + 1];
-    expect(await page.locator(".pager .primary").getAttribute("href")).toBe(next ? `#lesson/${next.id}` : "#lessons");
+    expect(await page.locator(".pager .go").getAttribute("href")).toBe(next ? `#lesson/${next.id}` : "#lessons");
     expect(errors.splice(0)).toEqual([]);
   });
 
@@ -157,7 +165,11 @@ describe.each([
     await page.locator("[data-chapter=own] a").first().waitFor();
     expect(await seriousFindings(page)).toEqual([]);
     await page.locator("[data-chapter=own] a").first().click();
-    await click(page, "Break it: crash the sender", "No", "Next");
+    await page.locator(".space-time").waitFor();
+    for (const names of [["Break it: crash the sender"], ["No", "Next"]]) {
+      await finishStep(page);
+      await click(page, ...names);
+    }
     expect(await page.locator(".caption p").textContent()).toContain("Make <b>p1</b>");
     await click(page, "Deliver it");
     await page.getByText("Not this time. They agree.").waitFor();
@@ -188,7 +200,7 @@ describe.each([
 });
 
 it("a question stops the arrow key until it is answered, and says why an answer is wrong", async () => {
-  const page = await open(`${urls.served}#lesson/lamport-clocks/2`);
+  const page = await open(`${urls.served}#lesson/lamport-clocks/2`, { reducedMotion: "reduce" });
   const title = await titleOf(page);
   await page.keyboard.press("ArrowRight");
   expect(await titleOf(page)).toBe(title);
@@ -244,7 +256,7 @@ it("a line that a bug replaces is not shown as the code that ran", async () => {
 
 it("a presentation has larger type, and goes past questions with the keys", async () => {
   const page = await open(`${urls.served}#lesson/lamport-clocks/2`, { viewport: { width: 1920, height: 1080 } });
-  await click(page, "Present");
+  await click(page, "Whole step", "Present");
   await page.keyboard.press("PageDown");
   await page.locator('main.present[data-step="3"]').waitFor();
   await page.waitForURL(/\/3\/present$/);
@@ -257,6 +269,7 @@ it("a presentation has larger type, and goes past questions with the keys", asyn
 
 it("a frame of 500 pixels shows the caption, the pictures, the answered question and the way on", async () => {
   const page = await open(`${urls.static}#lesson/paxos/4/embed`, { viewport: { width: 760, height: 500 } });
+  await click(page, "Whole step");
   await page.locator(".question button").first().click();
   for (const part of [".caption", ".space-time .drawing > svg", ".state svg", ".question", ".pager"]) {
     const { y, height } = (await page.locator(part).boundingBox())!;

@@ -4,6 +4,7 @@ import { beforeAll, expect, it } from "vitest";
 import { lessons } from "../../src/course/lab/syllabus/lessons.ts";
 import { showLesson } from "../../src/course/lab/syllabus/show-lesson.ts";
 import { viewsWords } from "../../src/tools/lesson-engine/frame-words.ts";
+import { seriousFindings } from "./accessibility.ts";
 import { click, open, serve } from "./browser.ts";
 
 const { frames } = showLesson(lessons.find(({ id }) => id === "quorums")!, (file) => readFileSync(file, "utf8"));
@@ -49,6 +50,7 @@ it("a cell changes when its message arrives, and the arrow keeps its place in th
   expect((await arrowOf(page))[3]).toBeLessThan(arrived[3]!);
   await scrubTo(page, arrow.endRow + 0.1);
   expect([await stateOf(page), await arrowOf(page)]).toEqual([after, arrived]);
+  await scrubber(page).fill("100");
   if (frame.question !== undefined) await page.locator(".question button").first().click();
   await page.locator(".pager .primary").click();
   await page.locator(`main[data-step="${frames.indexOf(frame) + 2}"]`).waitFor();
@@ -61,13 +63,15 @@ it("a cell changes when its message arrives, and the arrow keeps its place in th
 it("a step plays to its still picture, and can be replayed and paused", async () => {
   const page = await open(url);
   await page.locator(".space-time[data-is-over=false]").waitFor();
-  await isOver(page);
+  await click(page, "Whole step");
   const picture = await page.locator(".space-time .drawing").innerHTML();
   // This runs in the page, so that the step can't end between two commands of a slow test.
   const [paused, later] = (await page.evaluate(`(async () => {
     const [button, slider] = document.querySelectorAll(".transport :is(.plays, input)");
     const frame = () => new Promise(requestAnimationFrame);
     button.click();
+    await frame();
+    if (!button.textContent.includes("Pause")) button.click();
     do await frame(); while (slider.valueAsNumber % 100 === 0);
     button.click();
     await frame();
@@ -78,7 +82,7 @@ it("a step plays to its still picture, and can be replayed and paused", async ()
   expect(paused).toBeLessThan(100);
   expect(later).toBe(paused);
   expect(await page.locator(".space-time .drawing").innerHTML()).not.toBe(picture);
-  await click(page, "Play");
+  while ((await page.locator("[data-is-over=false]").count()) > 0) await page.locator(".pager .go").click();
   await isOver(page);
   expect(await page.locator(".transport .plays").textContent()).toContain("Replay");
   expect(await page.locator(".space-time .drawing").innerHTML()).toBe(picture);
@@ -112,9 +116,9 @@ it("in the ring, a timer drains, votes travel, and the winner is shown only once
 
 it("with reduced motion, the ring shows the partition, the logs and all that the caption names", async () => {
   const page = await open(stepUrl("raft-log/4"), { reducedMotion: "reduce" });
-  await page.locator(".process").first().waitFor();
+  await click(page, "Show me");
   expect(await textsOf(page, ".label")).toEqual(
-    expect.arrayContaining(await page.locator(".caption code").allTextContents()),
+    expect.arrayContaining(await page.locator(".caption mark").allTextContents()),
   );
   expect((await textsOf(page, ".process"))[0]).toMatch(/cut off.*x=1.*x=2/);
 });
@@ -135,7 +139,7 @@ it.each(["Cluster", "Diagram"])(
   "%s: an event is marked as at fault only when the step has been judged",
   async (view) => {
     const page = await open(stepUrl("paxos/12"));
-    await click(page, view);
+    await click(page, view, "Whole step");
     const faults = page.locator('.space-time .label rect[fill="var(--violation)"]');
     await scrubber(page).fill("50");
     expect(await faults.count()).toBe(0);
@@ -143,3 +147,46 @@ it.each(["Cluster", "Diagram"])(
     expect(await faults.count()).toBe(2);
   },
 );
+
+const shownText = (page: Page) => page.locator(".caption [data-when]:not([data-when=later])").allTextContents();
+
+it("a sentence appears with its event and lights it up, the student can go back, and print has the whole step", async () => {
+  const page = await open(stepUrl("paxos/5"));
+  const halos = () => page.locator(".space-time line.halo").count();
+  await page.getByRole("button", { name: "Play", exact: true }).waitFor();
+  expect([(await shownText(page)).join(""), await halos()]).toEqual([expect.stringMatching(/^Any two.*in 1\)\. $/), 1]);
+  await click(page, "Continue");
+  await page.getByRole("button", { name: "Play", exact: true }).waitFor();
+  expect([(await shownText(page)).join(""), await halos()]).toEqual([expect.stringMatching(/accept\(2, cat\)\. $/), 3]);
+  expect(await textsOf(page, ".label")).not.toContain("decides cat");
+  await click(page, "Back");
+  expect((await shownText(page)).join("")).not.toContain("gives up");
+  expect(await page.locator(".caption").ariaSnapshot()).toContain("Acceptors 2 and 3 accept");
+  await page.evaluate('dispatchEvent(new Event("beforeprint"))');
+  await isOver(page);
+  expect(await textsOf(page, ".label")).toContain("decides cat");
+});
+
+it.each(["Cluster", "Diagram"])("%s: a wrong move gets an answer, and the right one goes on", async (view) => {
+  const page = await open(stepUrl("paxos/3"));
+  await page.locator(".task").waitFor();
+  await click(page, view);
+  await page.keyboard.press("PageDown");
+  await page.getByRole("button", { name: "acceptor 3", exact: true }).click();
+  await click(page, "Crash");
+  expect(await page.locator(".answer").textContent()).toContain("would survive that too");
+  expect(await seriousFindings(page)).toEqual([]);
+  await click(page, "Close", /to acceptor 3$/, "Drop");
+  await page.locator(".task").waitFor({ state: "detached" });
+  expect((await shownText(page)).join("")).toContain("Acceptors 1 and 2 get");
+});
+
+it("the arcs of all timers have one scale", async () => {
+  const page = await open(stepUrl("raft-election/6"), { reducedMotion: "reduce" });
+  await page.locator("circle.timer").first().waitFor({ state: "attached" });
+  const arcs = await page
+    .locator("circle.timer")
+    .evaluateAll((all) => all.map((one) => Number.parseFloat(one.getAttribute("stroke-dasharray")!)));
+  const left = [...(await stateOf(page))!.matchAll(/(\d+) ms left/g)].map(([, ms]) => Number(ms));
+  expect(arcs[0]! / arcs[1]!).toBeCloseTo(left[0]! / left[1]!, 1);
+});

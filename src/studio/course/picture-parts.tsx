@@ -1,5 +1,6 @@
 // The shapes that the course's illustrations are made of. course.css gives them their colours and their motion.
 import type { ComponentChildren, JSX } from "preact";
+import { faces } from "../../tools/lesson-engine/draw/draw-character.ts";
 
 interface Placed {
   readonly x: number;
@@ -49,15 +50,9 @@ export const Crown = (place: Placed): JSX.Element => (
 );
 
 interface ServerProps extends Placed {
-  readonly mood?: "glad" | "puzzled" | "crashed";
+  readonly mood?: keyof typeof faces;
   readonly size?: number;
 }
-
-const faces = {
-  glad: "M-8-7v3M8-7v3M-5 2q5 5 10 0",
-  puzzled: "M-8-7v3M8-7v3M-5 4l10-2",
-  crashed: "M-11-9l6 6m0-6-6 6M5-9l6 6m0-6-6 6M-4 4h8",
-} as const;
 
 export const Server = ({ x, y, mood = "glad", size = 1 }: ServerProps): JSX.Element => (
   <g transform={`translate(${x} ${y}) scale(${size})`} class={mood}>

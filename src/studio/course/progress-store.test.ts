@@ -29,6 +29,14 @@ it("two tabs keep each other's progress, even in the same lesson", () => {
   expect([later.latest, later.notice.value]).toEqual(["paxos", ""]);
 });
 
+it("a lesson that was split off another takes its answers and wins along", () => {
+  const released = { step: "play", isFinished: true, answers: { 1: 0, "old-entry": 1 }, goals: ["erased", "figure-8"] };
+  const tab = tabOn(storageOf(new Map([["quorate.progress.lesson.raft-log", JSON.stringify(released)]])));
+  tab.visit("raft-safety", "committed");
+  const inherited = { step: "committed", isFinished: true, answers: { "old-entry": 1 }, goals: ["figure-8"] };
+  expect([tab.of("raft-safety"), tab.of("raft-log")]).toEqual([inherited, released]);
+});
+
 it("forgets one answer or all, and tells its readers", () => {
   const tab = tabOn(storageOf());
   const answers = computed(() => tab.of("rpc").answers);

@@ -1,4 +1,5 @@
 import { type Signal, signal } from "@preact/signals";
+import { lessonOfGoal, placeOf } from "../../course/lab/syllabus/lesson-links.ts";
 
 /** What a student has done in one lesson. */
 export interface LessonProgress {
@@ -50,6 +51,23 @@ const keysOf = (storage: KeyValueStorage): readonly string[] =>
   Array.from({ length: storage.length }, (_, at) => storage.key(at) ?? "").filter((key) =>
     key.startsWith(lessonPrefix),
   );
+
+/** A lesson that was split off another starts with the answers and wins that it took along. */
+const inheritedFrom = (lessons: ReadonlyMap<string, LessonProgress>): ReadonlyMap<string, LessonProgress> => {
+  const heirs = new Map<string, LessonProgress>();
+  for (const [id, { answers, goals, isFinished }] of lessons) {
+    const pass = (heir: string, change: (before: LessonProgress) => Partial<LessonProgress>): void => {
+      const before = heirs.get(heir) ?? { ...untouched, isFinished };
+      if (heir !== id) heirs.set(heir, { ...before, ...change(before) });
+    };
+    for (const [released, option] of Object.entries(answers)) {
+      const { id: heir, step } = placeOf(id, released);
+      pass(heir, (before) => ({ answers: { ...before.answers, [step!]: option } }));
+    }
+    for (const goal of goals) pass(lessonOfGoal(id, goal), (before) => ({ goals: [...before.goals, goal] }));
+  }
+  return heirs;
+};
 
 /** A student's progress through the lessons. If the browser refuses to store it, it is kept in memory. */
 export class ProgressStore {
@@ -125,7 +143,7 @@ export class ProgressStore {
           this.notice.value = damaged;
         }
       }
-      this.#lessons.value = lessons;
+      this.#lessons.value = new Map([...inheritedFrom(lessons), ...lessons]);
       this.#latest.value = storage.getItem(latestKey) ?? undefined;
     });
   }

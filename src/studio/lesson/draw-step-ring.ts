@@ -12,12 +12,10 @@ import {
   drawLinks,
   drawProcesses,
   line,
-  type Place,
-  pointOn,
-  type Ring,
-  ringOf,
   spacedOut,
 } from "../playground/draw-ring.ts";
+import { drawScenery } from "../playground/draw-scenery.ts";
+import { type Place, pointOn, type Ring, ringOf } from "../playground/lay-out-ring.ts";
 import { pagePalette as palette } from "./drawing-view.tsx";
 import { arrowsOf, markWidth, type Note, noteSizeOf, notesOf, restShare } from "./ring-notes.ts";
 
@@ -33,7 +31,7 @@ export interface RingScene {
 const heightMin = 280;
 
 export const layOutRing = (figure: Figure, shown: ShownRing, startRow: number, { width, height }: Room): RingScene => {
-  const ring = ringOf(shown.motion[0]!.lanes, { width, height: Math.max(heightMin, height) });
+  const ring = ringOf(shown.motion[0]!.lanes, figure.scenery, { width, height: Math.max(heightMin, height) });
   return { figure, shown, ring, notes: notesOf(figure, startRow, ring) };
 };
 
@@ -49,7 +47,7 @@ const cutOffAt = ({ lanes, cuts }: Figure, row: number): readonly boolean[] => {
   return isBeyond.map((one) => one === isSmaller);
 };
 
-const clusterAt = ({ figure, shown: { motion, clients } }: RingScene, row: number): Cluster => {
+const clusterAt = ({ figure, shown: { motion, clients, timerUsMax } }: RingScene, row: number): Cluster => {
   const at = Math.max(
     0,
     motion.findLastIndex((one) => one.row <= row),
@@ -66,7 +64,7 @@ const clusterAt = ({ figure, shown: { motion, clients } }: RingScene, row: numbe
     return { face, strip, timer, role, isCutOff: cutOff[lane]! };
   });
   const links = figure.arrows.map(({ from: one, to: other }) => `${Math.min(one, other)} ${Math.max(one, other)}`);
-  return { names: figure.lanes, clients, links, lanes, nowUs: from.atUs + passedUs };
+  return { names: figure.lanes, clients, links, lanes, timerUsMax, nowUs: from.atUs + passedUs };
 };
 
 /** A message that has been sent, and how far it has come. */
@@ -77,7 +75,7 @@ interface Trip extends Arrow {
 
 const tripsAt = (figure: Figure, playhead: Playhead): readonly Trip[] =>
   arrowsOf(figure)
-    .filter(({ sentRow }) => sentRow <= playhead.row)
+    .filter(({ sentRow }) => sentRow < playhead.row || sentRow <= playhead.startRow || playhead.row >= figure.rows - 1)
     .map((arrow) => {
       const progress = arrow.endRow <= playhead.startRow ? 1 : progressOf(arrow, figure, playhead);
       const [first, last] = [
@@ -86,7 +84,8 @@ const tripsAt = (figure: Figure, playhead: Playhead): readonly Trip[] =>
       ];
       return {
         ...arrow,
-        share: first + progress * (last - first),
+        // A message leaves fast, so that it can soon be told from the others of its sender.
+        share: first + progress * (2 - progress) * (last - first),
         hasEnded: progress === 1 && arrow.fate !== "in transit",
       };
     });
@@ -114,6 +113,8 @@ const drawTrail = (trip: Trip, ring: Ring): Shape => {
   return shape("g", { class: "arrow", "data-id": id }, line(at(0), at(share), { stroke, "stroke-width": 2 }), end);
 };
 
+const labelOf = (id: string, label: Shape): Shape => shape("g", { "data-id": `label of ${id}` }, label);
+
 const drawMessageNote = (note: Note & { kind: "messages" }, trips: readonly Trip[], ring: Ring): readonly Shape[] => {
   const sent = trips.filter(({ id }) => note.arrows.some((arrow) => arrow.id === id));
   const last = sent.at(-1);
@@ -124,9 +125,24 @@ const drawMessageNote = (note: Note & { kind: "messages" }, trips: readonly Trip
   const colour = palette[last.tone];
   const direction = { d: "M-6 0h12m-5 -4l5 4l-5 4", fill: "none", stroke: colour, "stroke-width": 2 };
   return [
-    drawLabel({ text, box: note.box }, isLost ? "context" : "outlined", colour, noteSizeOf(ring), palette, markWidth),
+    labelOf(
+      last.id,
+      drawLabel({ text, box: note.box }, isLost ? "context" : "outlined", colour, noteSizeOf(ring), palette, markWidth),
+    ),
     isLost ? drawCross(place, 4) : turned(place, last, ring, direction),
   ];
+};
+
+const movingOf = (trips: readonly Trip[], ring: Ring) =>
+  spacedOut(
+    trips.filter(({ hasEnded }) => !hasEnded).map((trip, id) => ({ ...trip, mark: trip.id, id })),
+    ring,
+  );
+
+/** Where the ring has the disc of a message. */
+export const discOf = (arrow: Arrow, { figure, ring }: RingScene, playhead: Playhead): Place => {
+  const { share = restShare } = movingOf(tripsAt(figure, playhead), ring).find(({ mark }) => mark === arrow.id) ?? {};
+  return wayOf(arrow, share, ring);
 };
 
 /** Draws a step as far as it has played. */
@@ -139,13 +155,13 @@ export const drawStepRing = (scene: RingScene, playhead: Playhead): Drawing => {
     if (note.kind === "summary") return note.row > playhead.row ? [] : [drawLabel(note, "summary", "", size, palette)];
     const { id, row, tone, isCurrent } = note.point;
     const isShown = row <= playhead.row && (isCurrent || faults.has(id));
-    return isShown ? [drawLabel(note, "solid", palette[faults.has(id) ? "bad" : tone], size, palette)] : [];
+    return isShown
+      ? [labelOf(id, drawLabel(note, "solid", palette[faults.has(id) ? "bad" : tone], size, palette))]
+      : [];
   };
-  const moving = spacedOut(
-    trips.filter(({ hasEnded }) => !hasEnded).map((trip, id) => ({ ...trip, id })),
-    ring,
-  );
+  const moving = movingOf(trips, ring);
   const layers = [
+    drawScenery(ring),
     drawLinks(ring, cluster),
     trips.map((trip) => drawTrail(trip, ring)),
     drawProcesses(ring, cluster),

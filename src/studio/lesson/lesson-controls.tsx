@@ -9,6 +9,7 @@ import { lessonHash } from "../page/address.ts";
 import { Button, counted, Menu } from "../page/controls.tsx";
 import { save } from "../page/save-file.ts";
 import type { LessonWalk } from "./lesson-walk.ts";
+import { TaskBar } from "./task-view.tsx";
 
 export interface WalkProps {
   readonly walk: LessonWalk;
@@ -50,26 +51,38 @@ export const Parts = ({ walk }: WalkProps): JSX.Element => {
   );
 };
 
+/** The text of the button that leads to the next sentence, interlude or step. */
+const wayOnText = ({ isInStep, nextInterlude, lesson, at, player }: LessonWalk): string => {
+  if (isInStep) return player.value!.task.value === undefined ? "Continue" : "Do it";
+  if (nextInterlude !== undefined) return nextInterlude === "goal" ? "Try it yourself" : "Sum it up: the rule";
+  const next = lesson.frames[at.value + 1];
+  return next === undefined ? "Your turn: the playground" : (next.action ?? "Next");
+};
+
 const WayOn = ({ walk }: WalkProps): JSX.Element => {
-  const { lesson, nextLesson, ids, mode } = walk;
-  const at = walk.at.value + 1;
-  const next = lesson.frames[at];
+  const { lesson, nextLesson, ids, mode, playground, isInStep } = walk;
+  const [at, player] = [walk.at.value + 1, walk.player.value];
   if (walk.isWaiting)
-    return (
+    return isInStep ? (
+      <Button class="go" onClick={() => player!.next()}>
+        Show me
+      </Button>
+    ) : (
       <Button class="go" onClick={() => document.querySelector<HTMLElement>(".question button")?.focus()}>
         Answer to go on
       </Button>
     );
-  if (walk.isRuleNext)
+  if (walk.interlude.value === "goal")
     return (
-      <Button class="go primary" onClick={() => walk.next()}>
-        Sum it up: the rule
+      <Button class="go" onClick={() => walk.next()}>
+        {playground!.standing.value === "open" ? "Skip this goal" : wayOnText(walk)}
       </Button>
     );
-  if (at < ids.length)
+  const next = isInStep || walk.nextInterlude ? undefined : lesson.frames[at];
+  if (isInStep || at < ids.length)
     return (
-      <Button class={`go primary${next?.action && next.part === "break" ? " breaks" : ""}`} onClick={() => walk.go(at)}>
-        {next === undefined ? "Your turn: the playground" : (next.action ?? "Next")}
+      <Button class={`go primary${next?.action && next.part === "break" ? " breaks" : ""}`} onClick={() => walk.next()}>
+        {wayOnText(walk)}
       </Button>
     );
   if (mode.value === "embed")
@@ -78,24 +91,32 @@ const WayOn = ({ walk }: WalkProps): JSX.Element => {
         Start again
       </Button>
     );
+  const hasGoalsLeft = playground?.playground.goals.some(({ id }) => !progress.of(lesson.id).goals.includes(id));
   const href = nextLesson === undefined ? "#lessons" : lessonHash({ id: nextLesson.id, mode: mode.value });
   return (
-    <a class="go primary" href={href} onClick={() => mode.value === "page" && progress.finish(lesson.id)}>
+    <a
+      class={hasGoalsLeft ? "go" : "go primary"}
+      href={href}
+      onClick={() => mode.value === "page" && progress.finish(lesson.id)}
+    >
       {nextLesson === undefined ? "Back to the course" : `Next lesson: ${nextLesson.title}`}
     </a>
   );
 };
 
 export const Pager = ({ walk }: WalkProps): JSX.Element => {
-  const at = walk.at.value;
+  const [at, player] = [walk.at.value, walk.player.value];
+  const task = walk.isInStep ? player!.task.value : undefined;
   return (
-    <div class="pager">
-      <Button whyNot={at === 0 && !walk.showsRule.value ? "This is the first step." : ""} onClick={() => walk.back()}>
+    <div class={task === undefined ? "pager" : "pager has-task"}>
+      <Button
+        whyNot={at === 0 && !walk.interlude.value && !walk.player.value?.at.value ? "This is the first step." : ""}
+        onClick={() => walk.back()}
+      >
         Back
       </Button>
-      <small>
-        {at + 1} / {walk.ids.length}
-      </small>
+      <small>{task === undefined ? `${at + 1} / ${walk.ids.length}` : "Touch the picture."}</small>
+      {task !== undefined && <TaskBar player={player!} task={task} />}
       <WayOn walk={walk} />
     </div>
   );
@@ -122,7 +143,7 @@ const Field = ({ label, text }: { readonly label: string; readonly text: string 
 /** Tools for a lecturer: the presentation mode, a link to the step, an iframe for course notes, and the step as SVG. */
 export const LectureTools = ({ walk }: WalkProps): JSX.Element => {
   const { lesson, at, mode } = walk;
-  const frame = walk.player.value?.frame;
+  const frame = walk.shownPlayground ? undefined : walk.player.value?.frame;
   // The link of a playground changes as time runs, so it is read again whenever the menu is used.
   const [, refresh] = useReducer((count: number) => count + 1, 0);
   const urlOf = (hash: string): string => new URL(hash, location.href).href;

@@ -24,7 +24,7 @@ const playOwn =
 const load = async ({ simulator }: RunStore, linked: OfLesson): Promise<ComponentChild> => {
   const own = await fetchOwnLessons();
   const ownLesson = own.find(({ id }) => id === linked.id);
-  const address = ownLesson === undefined ? { ...linked, ...placeOf(linked.id, linked.step) } : linked;
+  const address = ownLesson === undefined ? { ...linked, ...placeOf(linked.id, linked.step, linked.moves) } : linked;
   const [lesson, { LessonView }, { LessonWalk }] = await Promise.all([
     ownLesson === undefined ? fetchCourseLesson(address.id) : { ...ownLesson, exercises: [] },
     import("./lesson-view.tsx"),

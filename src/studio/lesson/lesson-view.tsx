@@ -22,10 +22,10 @@ const keys: { readonly [key: string]: (walk: LessonWalk) => unknown } = {
   PageDown: (walk) => walk.next(),
   ArrowLeft: (walk) => walk.back(),
   PageUp: (walk) => walk.back(),
-  " ": (walk) => (walk.player.value === undefined ? walk.playground?.togglePlay() : walk.next()),
-  k: (walk) => (walk.player.value === undefined ? walk.playground?.togglePlay() : walk.player.value.toggle()),
-  ".": (walk) => walk.player.value ?? walk.playground?.step(),
-  u: (walk) => walk.player.value ?? walk.playground?.undo(),
+  " ": (walk) => (walk.shownPlayground ? walk.shownPlayground.togglePlay() : walk.next()),
+  k: (walk) => (walk.shownPlayground ? walk.shownPlayground.togglePlay() : walk.player.value!.toggle()),
+  ".": (walk) => walk.shownPlayground?.step(),
+  u: (walk) => walk.shownPlayground?.undo(),
   Escape: (walk) => walk.mode.value === "present" && walk.go(walk.at.value, "page"),
 };
 
@@ -63,7 +63,7 @@ const addressDelayMs = 350;
 
 /** Keeps the address of the page up to date: at once for a step, and soon after a move or a pause in the playground. */
 const useAddress = (walk: LessonWalk): void => {
-  const write = (): void => history.replaceState(null, "", walk.hashFor(walk.mode.value));
+  const write = (): void => history.replaceState(null, "", walk.hashFor(walk.mode.value, false));
   useSignalEffect(write);
   useSignalEffect(() => {
     const { isBusy, pace } = walk.playground?.playback ?? {};
@@ -111,9 +111,9 @@ export const LessonView = ({
   walk,
   further: { exercises, guide },
 }: WalkProps & { readonly further: FurtherWork }): JSX.Element => {
-  const { lesson, playground } = walk;
+  const { lesson, shownPlayground: playground } = walk;
   const [at, player, mode] = [walk.at.value, walk.player.value, walk.mode.value];
-  const [frame, showsRule] = [player?.frame, walk.showsRule.value];
+  const [frame, showsRule] = [playground ? undefined : player?.frame, walk.interlude.value === "rule"];
   const screen = useScreen();
   useKeys(walk);
   useAddress(walk);
@@ -121,7 +121,7 @@ export const LessonView = ({
   // On a phone, the state needs the room of the site's menu.
   useLayoutEffect(() => {
     if (at > 0 && mode === "page" && innerWidth <= narrowWidth) main.current!.scrollIntoView();
-  }, [at, mode, showsRule]);
+  }, [at, mode, walk.interlude.value]);
   const size = figureSize(mode, screen, frame);
   const isLast = at === walk.ids.length - 1;
   return (
@@ -146,12 +146,12 @@ export const LessonView = ({
       <Pager walk={walk} />
       {showsRule ? (
         <RulePage walk={walk} />
-      ) : player === undefined ? (
-        <PlaygroundView store={playground!} {...size} />
+      ) : playground !== undefined ? (
+        <PlaygroundView store={playground} {...size} onDone={player && (() => walk.next())} />
       ) : (
         <StepView
           walk={walk}
-          player={player}
+          player={player!}
           {...size}
           rule={at === walk.ruleStep && !walk.hasRulePage && <Rule walk={walk} />}
         />

@@ -9,10 +9,11 @@ afterAll(() => void vi.unstubAllGlobals());
 const [{ progress }, { LessonWalk }] = await Promise.all([import("../course/progress.ts"), import("./lesson-walk.ts")]);
 beforeEach(() => progress.reset());
 
+const still = { figure: { rows: 1, arrows: [], points: [] }, startRow: 0, caption: [], tasks: [], motion: [] };
 const frames = [{ id: "a" }, { id: "b", question: { options: [{}, {}] } }, { id: "c", part: "play" }];
 const lesson = {
   id: "my",
-  frames: frames.map((frame) => ({ ...frame, figure: { rows: 3 }, motion: [{ row: 0 }] })),
+  frames: frames.map((frame) => ({ ...still, ...frame })),
   playground: { goals: [{ id: "one" }, { id: "two" }], settings: [], isLive: false },
 };
 const drop = { verb: "drop", target: 1, option: 0 } as const;
@@ -33,17 +34,72 @@ it("a student walks through the steps and the rule, and a question blocks until 
   const walk = walkAt({});
   const after = (move: "next" | "back") => {
     walk[move]();
-    const marks = [walk.showsRule.value && "rule", walk.player.value?.isPlaying.value && "plays"];
+    const marks = [walk.interlude.value];
     return [progress.of("my").step, ...marks, progress.of("my").isFinished && "finished"].filter(Boolean).join(" ");
   };
-  expect([after("back"), after("next"), after("next")]).toEqual(["a plays", "b plays finished", "b plays finished"]);
+  expect([after("back"), after("next"), after("next")]).toEqual(["a", "b finished", "b finished"]);
   walk.answer(1);
   const places = (["next", "back", "next", "next", "back"] as const).map((move) =>
     after(move).replace(" finished", ""),
   );
-  expect([walk.chosen, ...places]).toEqual([1, "b rule plays", "b plays", "b rule plays", "c plays", "b"]);
+  expect([walk.chosen, ...places]).toEqual([1, "b rule", "b", "b rule", "c", "b"]);
   walk.retake();
   expect([walk.hashFor("embed"), progress.of("my").answers]).toEqual(["#lesson/my/a/embed", {}]);
+});
+
+const act = (id: string, answer = "") => ({ id, acts: [{ answer }] });
+const told = {
+  ...still,
+  id: "a",
+  goal: "two",
+  figure: { rows: 5, arrows: [], points: [1, 3].map((row) => ({ id: `${row}`, row })) },
+  caption: [{ text: "one", marks: ["1"] }, { text: ". " }, { text: "three", marks: ["3"] }],
+  tasks: [{ row: 2, targets: [act("x"), act("y"), act("z", "No.")] }],
+};
+const toldWalk = (mode: LessonAddress["mode"]) =>
+  new LessonWalk(
+    { ...lesson, frames: [told, { ...still, id: "b" }] } as never,
+    undefined,
+    { id: "my", mode },
+    engine as never,
+  );
+
+it("a step waits for each act of the student's move, goes back by a sentence, and is followed by its goal", async () => {
+  const walk = toldWalk("page");
+  const player = walk.player.value!;
+  const after = (action: () => void) => {
+    action();
+    for (let frame = 0; frame < 200 && player.isPlaying.value; frame++) player.advance(100);
+    return player.row.value;
+  };
+  const actions = [
+    () => {},
+    () => walk.next(),
+    () => player.seek(4),
+    () => player.toggle(),
+    () => player.dealWith("x"),
+  ];
+  expect(actions.map(after)).toEqual([2, 2, 2, 2, 2]);
+  expect([() => player.dealWith("y"), () => walk.back(), () => player.next()].map(after)).toEqual([4, 2, 4]);
+  walk.next();
+  await expect.poll(() => walk.shownPlayground!.goal.value!.id).toBe("two");
+  expect([walk.hashFor("page"), walk.hashFor("page", false)]).toEqual([
+    expect.stringContaining("/play?two~"),
+    "#lesson/my/a",
+  ]);
+  walk.next();
+  expect([walk.at.value, walk.shownPlayground]).toEqual([1, undefined]);
+  walk.go(2);
+  await expect.poll(() => walk.shownPlayground!.goal.value!.id).toBe("one");
+});
+
+it("one key takes a presentation through the sentences and the student's move, past the goal", () => {
+  const walk = toldWalk("present");
+  const places = [1, 2, 3, 4].map(() => {
+    walk.next();
+    return `${walk.at.value} ${walk.player.value!.row.value}`;
+  });
+  expect(places).toEqual(["0 2", "0 2", "0 4", "1 0"]);
 });
 
 it("a presentation passes questions and leaves no progress, and a link names a step or its position", () => {

@@ -13,6 +13,8 @@ export interface LessonEngine extends PlaygroundEngine {
   game(index: number, chosen: readonly string[]): Promise<Frame>;
 }
 
+type Interlude = "goal" | "rule";
+
 type NextLesson = Pick<ShownLesson, "id" | "number" | "title" | "problem">;
 
 /** Where a student is in a lesson. */
@@ -26,8 +28,8 @@ export class LessonWalk {
   readonly playground: PlaygroundStore | undefined;
   /** Counts from 0. */
   readonly at: Signal<number> = signal(-1);
-  /** Whether the page shows the rule in place of `ruleStep`, which it follows. */
-  readonly showsRule: Signal<boolean> = signal(false);
+  /** What the page shows in place of the step, which it follows: the step's goal, or the lesson's rule. */
+  readonly interlude: Signal<Interlude | undefined> = signal();
   readonly mode: Signal<LessonMode>;
   /** Undefined in the playground. */
   readonly player: Signal<StepPlayer | undefined> = signal();
@@ -39,6 +41,8 @@ export class LessonWalk {
   /** The moves of the link with which the lesson was opened. */
   readonly #link: string;
   #isOpened = false;
+  /** Whether the playground may still show the goal of a step. */
+  #hasLeftGoal = false;
   /** The figure of a game before the last choice. */
   #gameFigure: Figure | undefined;
 
@@ -68,18 +72,22 @@ export class LessonWalk {
   }
 
   /**
-   * Whether an unanswered question blocks the next step. In a presentation it doesn't, since the lecturer asks the
+   * Whether the lesson waits for the student's move or answer. A presentation doesn't, since the lecturer asks the
    * audience.
    */
   get isWaiting(): boolean {
+    const { task, isOver, frame } = this.player.value ?? {};
     return (
-      this.player.value?.frame.question !== undefined && this.chosen === undefined && this.mode.value !== "present"
+      this.mode.value !== "present" &&
+      this.interlude.value === undefined &&
+      (task?.value !== undefined ||
+        (isOver?.value === true && frame?.question !== undefined && this.chosen === undefined))
     );
   }
 
-  /** In the playground, the link has the student's moves up to now. */
-  hashFor(mode: LessonMode): string {
-    const step = this.ids[this.at.value]!;
+  /** In the playground, the link has the student's moves up to now. So has a shared link to a step's goal. */
+  hashFor(mode: LessonMode, isShared = true): string {
+    const step = this.interlude.value === "goal" && isShared ? playgroundId : this.ids[this.at.value]!;
     const isShown = step === playgroundId && this.playground!.playback.clip.peek() !== undefined;
     return lessonHash({
       id: this.lesson.id,
@@ -132,18 +140,37 @@ export class LessonWalk {
     return this.mode.value === "page" && this.ruleStep < this.ids.length - 1;
   }
 
-  get isRuleNext(): boolean {
-    return this.hasRulePage && this.at.value === this.ruleStep && !this.showsRule.value;
+  /** The interlude that comes next, if any. Only the page has them. */
+  get nextInterlude(): Interlude | undefined {
+    const now = this.interlude.value;
+    if (now === undefined && this.mode.value === "page" && this.player.value?.frame.goal !== undefined) return "goal";
+    return now !== "rule" && this.hasRulePage && this.at.value === this.ruleStep ? "rule" : undefined;
+  }
+
+  /** Whether the step has further sentences or moves. */
+  get isInStep(): boolean {
+    const player = this.player.value;
+    return this.interlude.value === undefined && player?.isOver.value === false && player.frame.drill === undefined;
+  }
+
+  /** The playground, while the page shows it. */
+  get shownPlayground(): PlaygroundStore | undefined {
+    return this.player.value === undefined || this.interlude.value === "goal" ? this.playground : undefined;
   }
 
   next(): void {
     if (this.isWaiting) return;
-    if (this.isRuleNext) this.showsRule.value = true;
-    else this.go(this.at.value + 1);
+    const interlude = this.nextInterlude;
+    if (this.isInStep) this.player.value!.next();
+    else if (interlude === undefined) this.go(this.at.value + 1);
+    else this.interlude.value = interlude;
+    if (this.interlude.value === "goal") void this.playground!.chooseGoal(this.player.value!.frame.goal);
   }
 
   back(): void {
-    this.go(this.at.value - (this.showsRule.value ? 0 : 1));
+    const player = this.player.value;
+    if (this.interlude.value !== undefined) this.go(this.at.value);
+    else if (player?.frame.drill !== undefined || !player?.back()) this.go(this.at.value - 1);
   }
 
   /** A step plays, unless the student comes back to it from the next one. */
@@ -152,12 +179,14 @@ export class LessonWalk {
     const [frame, before] = [frames[at], this.at.value];
     batch(() => {
       if (at !== before) this.player.value = frame && new StepPlayer(frame, at !== before - 1);
-      [this.at.value, this.mode.value, this.showsRule.value] = [at, mode, false];
+      [this.at.value, this.mode.value, this.interlude.value] = [at, mode, undefined];
     });
     // The playground needs a moment to load its protocol, so it starts while the student reads the rule.
     const opens = !this.#isOpened && (frame === undefined || (mode === "page" && at >= this.ruleStep));
     if (opens) void this.playground?.open(this.#link);
+    else if (frame === undefined && at !== before && this.#hasLeftGoal) void this.playground!.chooseOpenGoal();
     this.#isOpened ||= opens;
+    this.#hasLeftGoal = frame !== undefined && (this.#hasLeftGoal || frame.goal !== undefined);
     if (mode === "page") progress.visit(id, this.ids[at]!);
     if (mode === "page" && at >= this.ruleStep && before === at - 1) progress.finish(id);
     scrollTo(0, 0);

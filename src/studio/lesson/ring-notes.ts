@@ -3,7 +3,8 @@ import type { Label } from "../../tools/lesson-engine/draw/lay-out-scene.ts";
 import { LabelPlacer, type Segment } from "../../tools/lesson-engine/draw/place-labels.ts";
 import { type Box, widthOf, wrapped } from "../../tools/lesson-engine/draw/shapes.ts";
 import type { Arrow, Figure, Point } from "../../tools/lesson-engine/index.ts";
-import { boxesOf, type Place, pointOn, type Ring, squareAt } from "../playground/draw-ring.ts";
+import { boxesOf, squareAt } from "../playground/draw-ring.ts";
+import { type Place, pointOn, type Ring } from "../playground/lay-out-ring.ts";
 
 /** What a label stands for. Equal messages on one link share a label. */
 type Subject =
@@ -82,7 +83,7 @@ const boxesAlong = ({ x1, y1, x2, y2 }: Segment, size: Size, { width, height }: 
   const sides = facesOut ? [normal, normal + Math.PI] : [normal + Math.PI, normal];
   const places = [0.5, 0.35, 0.65, 0.2, 0.8].map((share) => ({ x: x1 + share * (x2 - x1), y: y1 + share * (y2 - y1) }));
   return [
-    ...[18, 34].flatMap((by) => sides.flatMap((side) => places.map((place) => boxTowards(place, side, by, size)))),
+    ...[18, 34, 54].flatMap((by) => sides.flatMap((side) => places.map((place) => boxTowards(place, side, by, size)))),
     ...places.map(({ x, y }) => ({ ...size, x: x - size.width / 2, y: y - size.height / 2 })),
   ];
 };

@@ -1,58 +1,136 @@
-import { computed, type ReadonlySignal, type Signal, signal } from "@preact/signals";
-import type { Frame } from "../../tools/lesson-engine/index.ts";
+import { batch, computed, type ReadonlySignal, type Signal, signal } from "@preact/signals";
+import { type Cue, cuesOf } from "../../tools/lesson-engine/cues.ts";
+import type { Frame, ShownTask } from "../../tools/lesson-engine/index.ts";
 import { viewsBetween } from "../../tools/lesson-engine/views-between.ts";
 import { prefersStill } from "../page/reduced-motion.ts";
 
-/** Real milliseconds: before a step starts to move, for each of its rows, and at most for all of them. */
-const [leadMs, rowMs, stepMsMax] = [250, 850, 9000];
+/** Real milliseconds: before a cue starts to move, for reading one word, for a row, and at most for all rows of a cue. */
+const [leadMs, wordMs, rowMsMin, rowMsMax, cueMsMax] = [350, 240, 700, 1500, 7000];
 
-/** The playhead of one step. It moves through the rows of the step's figure. */
+/**
+ * The playhead of one step. It moves through the rows of the step's figure, and waits for the student after each cue.
+ * With reduced motion it jumps, and waits only for the student's moves.
+ */
 export class StepPlayer {
   readonly frame: Frame;
+  readonly cues: readonly Cue[];
+  readonly isStill: boolean = prefersStill();
   readonly startRow: number;
   readonly endRow: number;
   readonly row: Signal<number>;
-  readonly isPlaying: Signal<boolean>;
-  readonly isOver: ReadonlySignal<boolean> = computed(() => this.row.value >= this.endRow);
+  /** The position of the latest cue that has begun. */
+  readonly at: Signal<number> = signal(0);
+  readonly isPlaying: Signal<boolean> = signal(false);
+  /** The ids of the targets that the student has dealt with in the present task. */
+  readonly dealtWith: Signal<readonly string[]> = signal([]);
+  /** The marks whose name in the caption the pointer is on. */
+  readonly pointedAt: Signal<readonly string[] | undefined> = signal();
+  readonly hasPlayed: ReadonlySignal<boolean> = computed(() => this.row.value >= this.cues[this.at.value]!.row);
+  readonly isOver: ReadonlySignal<boolean> = computed(
+    () => this.hasPlayed.value && this.at.value === this.cues.length - 1,
+  );
+  /** The move for which the step waits. */
+  readonly task: ReadonlySignal<ShownTask | undefined> = computed(() =>
+    this.hasPlayed.value ? this.cues[this.at.value]!.task : undefined,
+  );
   readonly views: ReadonlySignal<Frame["views"]> = computed(() => {
     const { motion, views } = this.frame;
     const at = motion.findLastIndex(({ row }) => row <= this.row.value);
     const [from, to] = [motion[at], motion[at + 1]];
-    if (this.isOver.value || from === undefined) return views;
+    if (this.row.value >= this.endRow || from === undefined) return views;
     if (to === undefined || !to.isSample) return from.views;
     return viewsBetween(from.views, to.views, (this.row.value - from.row) / (to.row - from.row));
   });
   #leadMs = leadMs;
 
-  /** Without `plays`, and with reduced motion, it starts at the end. */
+  /** Without `plays`, it starts at the end. */
   constructor(frame: Frame, plays: boolean) {
     this.frame = frame;
-    this.endRow = frame.figure.rows - 1;
-    // A step may only deliver or lose messages of an earlier one, and so add no row.
-    const first = Math.min(
-      frame.motion[0]?.row ?? this.endRow,
-      frame.motion.length > 1 ? this.endRow - 1 : this.endRow,
-    );
-    this.startRow = Math.max(-0.5, first);
-    const moves = plays && !prefersStill() && this.startRow < this.endRow;
-    this.row = signal(moves ? this.startRow : this.endRow);
-    this.isPlaying = signal(moves);
+    this.cues = cuesOf(frame);
+    [this.startRow, this.endRow] = [frame.startRow, frame.figure.rows - 1];
+    this.row = signal(this.startRow);
+    if (plays) this.#play(0);
+    else this.finish();
   }
 
   advance(realMs: number): void {
+    const { row, told } = this.cues[this.at.value]!;
+    const rows = row - this.#rowBefore(this.at.value);
+    const readingMs = wordMs * told.reduce((words, { text }) => words + text.trim().split(" ").length, 0);
+    const rowMs = Math.min(cueMsMax / rows, Math.max(rowMsMin, Math.min(rowMsMax, readingMs / rows)));
     this.#leadMs -= realMs;
-    const rowsPerMs = Math.max(1 / rowMs, (this.endRow - this.startRow) / stepMsMax);
-    if (this.#leadMs < 0) this.row.value = Math.min(this.endRow, this.row.value + realMs * rowsPerMs);
-    if (this.isOver.value) this.isPlaying.value = false;
+    if (this.#leadMs < 0) this.row.value = Math.min(row, this.row.value + realMs / rowMs);
+    if (this.hasPlayed.value) this.isPlaying.value = false;
   }
 
-  /** At the end, it plays again from the start. */
+  /** Goes on to the next cue, and makes the student's move if one is due. A cue that still plays is completed first. */
+  next(): void {
+    if (this.isOver.value) return;
+    const at = this.at.value;
+    const isSkipped =
+      !this.hasPlayed.value && this.cues[at]!.task === undefined && this.cues[at]!.afterword.length === 0;
+    if (this.hasPlayed.value || (isSkipped && at + 1 < this.cues.length)) this.#play(at + 1);
+    else this.#rest(at);
+  }
+
+  /** Returns false if there is no earlier cue. */
+  back(): boolean {
+    const at = this.cues.findLastIndex(({ task }, index) => index < this.at.value && (!this.isStill || task));
+    if (at >= 0) this.#rest(at);
+    return at >= 0;
+  }
+
+  finish(): void {
+    this.#rest(this.cues.length - 1);
+  }
+
+  /** Makes a right act of the task. */
+  dealWith(id: string): void {
+    const dealtWith = [...this.dealtWith.value, id];
+    const isLeft = this.task.value!.targets.some(
+      (target) => !dealtWith.includes(target.id) && target.acts.some(({ answer }) => answer === ""),
+    );
+    if (isLeft) this.dealtWith.value = dealtWith;
+    else this.next();
+  }
+
+  /** Pauses or goes on. It never makes the student's move, and at the end it starts again. */
   toggle(): void {
-    if (this.isOver.value) [this.row.value, this.#leadMs] = [this.startRow, leadMs];
-    this.isPlaying.value = !this.isPlaying.value;
+    if (this.isOver.value) this.#start(0);
+    else if (!this.hasPlayed.value) this.isPlaying.value = !this.isPlaying.value;
+    else if (this.task.value === undefined) this.#start(this.at.value + 1);
   }
 
+  /** Goes forwards no further than to the next move of the student. */
   seek(row: number): void {
-    [this.isPlaying.value, this.row.value] = [false, row];
+    const now = this.at.value;
+    const at = this.cues.findIndex((cue, index) => (cue.task && index >= now) || (cue.row >= row && row < this.endRow));
+    this.#rest(at < 0 ? this.cues.length - 1 : at, row);
+  }
+
+  #rowBefore(at: number): number {
+    return this.cues[at - 1]?.row ?? this.startRow;
+  }
+
+  #play(at: number): void {
+    if (this.isStill)
+      this.#rest(this.cues.findIndex(({ task }, index, { length }) => index >= at && (task || index === length - 1)));
+    else this.#start(at);
+  }
+
+  #start(at: number): void {
+    batch(() => {
+      this.#rest(at, this.#rowBefore(at));
+      // The student's own move takes effect at once.
+      this.#leadMs = this.cues[at - 1]?.task === undefined ? leadMs : 0;
+      this.isPlaying.value = !this.hasPlayed.value;
+    });
+  }
+
+  #rest(at: number, row: number = this.endRow): void {
+    batch(() => {
+      [this.at.value, this.row.value] = [at, Math.min(row, this.cues[at]!.row)];
+      [this.isPlaying.value, this.dealtWith.value] = [false, []];
+    });
   }
 }

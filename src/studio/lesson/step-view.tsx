@@ -1,93 +1,20 @@
 import type { JSX } from "preact";
 import { useMemo } from "preact/hooks";
-import { drawFigure } from "../../tools/lesson-engine/draw/draw-figure.ts";
 import { drawViews } from "../../tools/lesson-engine/draw/draw-views.ts";
 import type { Room } from "../../tools/lesson-engine/draw/grid.ts";
-import { layOutScenes } from "../../tools/lesson-engine/draw/lay-out-scene.ts";
-import { figureWords } from "../../tools/lesson-engine/frame-words.ts";
-import type { Frame, PerformedLesson } from "../../tools/lesson-engine/index.ts";
-import { termsIn, WithTerms } from "../course/with-terms.tsx";
+import type { Frame } from "../../tools/lesson-engine/index.ts";
 import { Button, marks } from "../page/controls.tsx";
 import { usePlayback } from "../page/use-playback.ts";
+import { useWindowEvent } from "../page/use-window-event.ts";
 import { ViewSwitch } from "../playground/view-switch.tsx";
-import { drawStepRing, layOutRing } from "./draw-step-ring.ts";
-import { pagePalette, SvgOf, useWidth, ViewsDrawing } from "./drawing-view.tsx";
+import { Caption } from "./caption.tsx";
+import { pagePalette, useWidth, ViewsDrawing } from "./drawing-view.tsx";
 import { Icon } from "./icon.tsx";
-import type { WalkProps } from "./lesson-controls.tsx";
+import { MovingFigure, type StepProps } from "./moving-figure.tsx";
 import { PlayBox } from "./play-box.tsx";
 import { PointsView } from "./points-view.tsx";
 import { PracticeView } from "./practice-view.tsx";
 import { QuestionBox } from "./question-box.tsx";
-import type { StepPlayer } from "./step-player.ts";
-
-interface StepProps extends WalkProps {
-  readonly player: StepPlayer;
-  readonly height: number;
-  readonly scale: number;
-}
-
-/** A term is marked in the first caption that uses it. */
-const newTerms = ({ frames, terms }: PerformedLesson, { id }: Frame): readonly string[] => {
-  const earlier = frames
-    .slice(
-      0,
-      frames.findIndex((frame) => frame.id === id),
-    )
-    .flatMap(({ caption }) => caption);
-  const used = earlier.flatMap(({ text, tone }) => (tone === undefined ? termsIn(text, terms) : []));
-  return terms.filter((term) => !used.includes(term));
-};
-
-const Caption = ({ frame, terms }: { readonly frame: Frame; readonly terms: readonly string[] }): JSX.Element => {
-  const { title, caption, condition } = frame;
-  const termsFrom = (at: number): readonly string[] => {
-    const earlier = caption.slice(0, at).flatMap(({ text, tone }) => (tone === undefined ? termsIn(text, terms) : []));
-    return terms.filter((term) => !earlier.includes(term));
-  };
-  return (
-    <div class="caption" aria-live="polite">
-      <h2>
-        {title} {condition !== undefined && <span class="bug">{condition}</span>}
-      </h2>
-      <p>
-        {caption.map(({ text, tone }, at) =>
-          tone === undefined ? (
-            <WithTerms key={`${frame.id} ${at}`} text={text} terms={termsFrom(at)} />
-          ) : (
-            <code key={`${frame.id} ${at}`} style={{ color: pagePalette[tone] }}>
-              {text}
-            </code>
-          ),
-        )}
-      </p>
-    </div>
-  );
-};
-
-/** The diagram or the ring, as far as the step has played. */
-const MovingFigure = ({ walk, player, height, scale }: StepProps): JSX.Element => {
-  const [element, width] = useWidth();
-  const { frame, startRow } = player;
-  const view = walk.viewOf(frame);
-  const draw = useMemo(() => {
-    if (width === 0) return undefined;
-    const room = { width: width / scale, height };
-    const { figures, at } = walk.figuresOfRun(frame);
-    const faultsBefore = figures[at - 1]?.points.flatMap(({ id, isAtFault }) => (isAtFault ? id : [])) ?? [];
-    if (view === "ring") {
-      const scene = layOutRing(frame.figure, frame.ring!, startRow, room);
-      return (row = Number.POSITIVE_INFINITY) => drawStepRing(scene, { startRow, row, faultsBefore });
-    }
-    const scenes = layOutScenes(figures, room);
-    const start = { startRow, before: scenes[at - 1], faultsBefore };
-    return (row?: number) => drawFigure(scenes[at]!, pagePalette, row === undefined ? undefined : { ...start, row });
-  }, [walk, frame, startRow, view, width, height, scale]);
-  return (
-    <div ref={element} class="drawing" role="img" aria-label={figureWords(frame.figure)}>
-      {draw !== undefined && <SvgOf key={view} drawing={draw(player.isOver.value ? undefined : player.row.value)} />}
-    </div>
-  );
-};
 
 const Scrubber = ({ player }: Pick<StepProps, "player">): JSX.Element => {
   const { startRow, endRow, row } = player;
@@ -114,10 +41,13 @@ const StepTransport = ({ walk, player }: Pick<StepProps, "walk" | "player">): JS
       : (["play", "Play"] as const);
   return (
     <div class={player.startRow < player.endRow ? "transport" : "transport is-still"}>
-      <Button class="plays" onClick={() => player.toggle()}>
+      <Button class="plays" whyNot={player.task.value ? "It is your move." : ""} onClick={() => player.toggle()}>
         <Icon name={icon} /> {text}
       </Button>
       <Scrubber player={player} />
+      <Button class="skips" whyNot={player.isOver.value ? "The step is over." : ""} onClick={() => player.finish()}>
+        Whole step
+      </Button>
       {player.frame.ring !== undefined && (
         <ViewSwitch
           view={walk.viewOf(player.frame)}
@@ -189,25 +119,26 @@ export const StepView = (props: StepProps & { readonly rule: JSX.Element | false
   const { frame } = player;
   const { question, play } = frame;
   usePlayback(player);
+  useWindowEvent("beforeprint", () => player.finish());
   if (frame.drill?.kind === "points")
     return (
       <>
-        <Caption frame={frame} terms={newTerms(walk.lesson, frame)} />
+        <Caption lesson={walk.lesson} player={player} />
         <PointsView walk={walk} lanes={frame.figure.lanes} drill={frame.drill} />
       </>
     );
   if (frame.drill !== undefined)
     return (
       <>
-        <Caption frame={frame} terms={newTerms(walk.lesson, frame)} />
+        <Caption lesson={walk.lesson} player={player} />
         <PracticeView {...props} figure={frame.figure} drill={frame.drill} />
         <small class="reading">{frame.legend}</small>
       </>
     );
   return (
     <>
-      <Caption frame={frame} terms={newTerms(walk.lesson, frame)} />
-      <div class="card space-time" data-is-over={player.isOver.value}>
+      <Caption lesson={walk.lesson} player={player} />
+      <div class="card space-time" data-is-over={player.isOver.value} data-is-playing={player.isPlaying.value}>
         <MovingFigure {...props} />
         <StepTransport walk={walk} player={player} />
       </div>
@@ -215,7 +146,7 @@ export const StepView = (props: StepProps & { readonly rule: JSX.Element | false
         {play !== undefined && <PlayBox walk={walk} play={play} />}
         {frame.views.length > 0 && <State {...props} />}
         {question !== undefined && (
-          <div class="card asks">
+          <div class="card asks" data-waits={!player.isOver.value}>
             <QuestionBox question={question} chosen={walk.chosen} onChoose={(at) => walk.answer(at)} />
           </div>
         )}

@@ -1,12 +1,16 @@
 /* The processes in a ring, with the messages that travel between them. */
 import { drawCell } from "../../tools/lesson-engine/draw/draw-cells.ts";
+import { drawCharacter } from "../../tools/lesson-engine/draw/draw-character.ts";
 import { drawLabel } from "../../tools/lesson-engine/draw/draw-figure.ts";
 import type { Room } from "../../tools/lesson-engine/draw/grid.ts";
 import { overlapOf } from "../../tools/lesson-engine/draw/place-labels.ts";
-import { type Box, type Drawing, sizeToFit, text, widthOf } from "../../tools/lesson-engine/draw/shapes.ts";
+import { type Box, type Drawing, text, widthOf } from "../../tools/lesson-engine/draw/shapes.ts";
+import { laneId } from "../../tools/lesson-engine/frame.ts";
 import type { Beat, Clip, LaneState } from "../../tools/lesson-engine/playground/clip.ts";
 import { type Shape, shape } from "../../tools/trace/svg/markup.ts";
 import { pagePalette as palette } from "../lesson/drawing-view.tsx";
+import { areasOf, drawScenery } from "./draw-scenery.ts";
+import { type Place, pointOn, type Ring, ringOf } from "./lay-out-ring.ts";
 import type { Spot, Traveller } from "./stage-motion.ts";
 
 /** One frame of a stage. */
@@ -29,59 +33,14 @@ export interface Cluster {
   readonly clients: readonly string[];
   readonly links: Clip["links"];
   readonly lanes: readonly Omit<LaneState, "offers">[];
+  /** The time that a full arc stands for. */
+  readonly timerUsMax: number;
   readonly nowUs: number;
-}
-
-export interface Place {
-  readonly x: number;
-  readonly y: number;
-}
-
-export interface Ring extends Room {
-  readonly places: readonly Place[];
-  readonly radius: number;
-  readonly size: number;
-  /** The height of the row of small boxes at each process; 0 if there is none. */
-  readonly stripHeight: number;
 }
 
 /** For how many seconds of the run an event's label stays at its process. */
 const bubbleSeconds = 2;
 const touchSize = 44;
-
-/** The ring is open at the top: the first lane is at the upper left, and the last at the upper right. */
-export const ringOf = (states: readonly { readonly strip?: unknown }[], room: Room): Ring => {
-  const lanes = states.length;
-  const { width, height } = room;
-  const size = width < 520 ? 11.5 : lanes <= 3 && height >= 380 ? 16 : 14;
-  const radius = size * (lanes > 6 ? 1.9 : 2.3);
-  const angles = Array.from({ length: lanes }, (_, lane) => -Math.PI / 2 - ((lane + 0.5) * 2 * Math.PI) / lanes);
-  const spread = (values: readonly number[], middle: number, half: number): readonly number[] => {
-    const [least, most] = [Math.min(...values), Math.max(...values)];
-    return values.map((value) =>
-      most - least < 1e-6 ? middle : middle + half * ((2 * (value - least)) / (most - least) - 1),
-    );
-  };
-  // A strip needs a line, so the name and the role then share one.
-  const stripHeight = states.some(({ strip }) => strip !== undefined) ? size * 1.45 : 0;
-  const halfHeight = height / 2 - radius - 3.1 * size - 4 - stripHeight / 4;
-  const xs = spread(
-    angles.map(Math.cos),
-    width / 2,
-    Math.min(width / 2 - size * (width < 520 ? 4 : 9), halfHeight * 2.3),
-  );
-  const ys = spread(angles.map(Math.sin), height / 2, halfHeight);
-  return { ...room, radius, size, stripHeight, places: xs.map((x, lane) => ({ x, y: ys[lane]! })) };
-};
-
-/** A point on the way from one rim to the other. Each direction has its own side of the link. */
-export const pointOn = ({ places, radius }: Ring, from: number, to: number, share: number, aside = 7): Place => {
-  const [one, other] = [places[from]!, places[to]!];
-  const length = Math.hypot(other.x - one.x, other.y - one.y);
-  const [cos, sin] = [(other.x - one.x) / length, (other.y - one.y) / length];
-  const way = radius + share * (length - 2 * radius);
-  return { x: one.x + way * cos - aside * sin, y: one.y + way * sin + aside * cos };
-};
 
 export const line = (from: Place, to: Place, paint: Shape["attributes"]): Shape =>
   shape("line", { x1: from.x, y1: from.y, x2: to.x, y2: to.y, ...paint });
@@ -103,9 +62,14 @@ export const drawLinks = (ring: Ring, { names, clients, links, lanes }: Cluster)
   );
 
 /** The arc of a timer drains clockwise. */
-const drawTimer = ({ x, y }: Place, r: number, timer: LaneState["timer"], nowUs: number): readonly Shape[] => {
+const drawTimer = (
+  { x, y }: Place,
+  r: number,
+  timer: LaneState["timer"],
+  { nowUs, timerUsMax }: Cluster,
+): readonly Shape[] => {
   if (timer === undefined) return [];
-  const left = Math.max(0, Math.min(1, (timer.dueUs - nowUs) / (timer.dueUs - timer.setUs || 1)));
+  const left = Math.max(0, Math.min(1, (timer.dueUs - nowUs) / timerUsMax));
   const circle = { cx: x, cy: y, r, fill: "none", "stroke-width": 4 };
   const dashes = { pathLength: 1, "stroke-dasharray": `${left} 1`, transform: `rotate(${-90 - 360 * left} ${x} ${y})` };
   return [
@@ -128,7 +92,7 @@ const captionBoxOf = (place: Place, ring: Ring): Box => {
 };
 
 const drawStrip = (cells: NonNullable<LaneState["strip"]>, { x, y }: Place, ring: Ring): readonly Shape[] => {
-  const [pitch, height] = [ring.size * 2, ring.stripHeight];
+  const [pitch, height] = [ring.size * (ring.width < 520 ? 2.1 : 2.5), ring.stripHeight];
   const left = Math.max(1, Math.min(x - (cells.length * pitch) / 2, ring.width - cells.length * pitch));
   const pen = { width: ring.width, size: ring.size - 2, palette };
   if (cells.length === 0) return [text("empty", x, y, { size: pen.size, fill: palette.plain })];
@@ -145,7 +109,9 @@ const drawCaption = (
   { role, isCutOff, strip }: Cluster["lanes"][number],
 ): readonly Shape[] => {
   const [place, { size }] = [ring.places[lane]!, ring];
-  const state = [role?.text || [], isCutOff ? "cut off" : []].flat().join(", ");
+  const state = [(role?.text !== ring.scenery.places[lane]!.area && role?.text) || [], isCutOff ? "cut off" : []]
+    .flat()
+    .join(", ");
   const fill = palette[isCutOff ? "bad" : (role?.tone ?? "plain")];
   const lines =
     strip === undefined
@@ -174,33 +140,26 @@ const drawCaption = (
   ];
 };
 
-const drawProcess = (ring: Ring, lane: number, { names, clients, lanes, nowUs }: Cluster): Shape => {
-  const { role, face, timer } = lanes[lane]!;
-  const [place, name] = [ring.places[lane]!, names[lane]!];
-  const { x, y } = place;
-  const { radius: r, size } = ring;
+const drawProcess = (ring: Ring, lane: number, cluster: Cluster): Shape => {
+  const [{ role, face, timer, isCutOff }, place, name] = [
+    cluster.lanes[lane]!,
+    ring.places[lane]!,
+    cluster.names[lane]!,
+  ];
   const isDown = role?.isDown === true;
-  const colour = palette[isDown ? "plain" : (role?.tone ?? face?.tone ?? "plain")];
-  const isSolid = !isDown && role?.tone !== undefined;
-  const outline = { x: x - r, y: y - r, width: 2 * r, height: 2 * r, rx: clients.includes(name) ? r / 3 : r };
-  const border = { stroke: colour, "stroke-width": 2.5, ...(isDown && { "stroke-dasharray": "4 4" }) };
-  const inside = isDown
-    ? ["✕"]
-    : [face?.text ?? (name.length <= 6 ? name : name.replace(/\B\w+| /g, "")), ...(face?.detail ? [face.detail] : [])];
+  const look = {
+    as: ring.scenery.places[lane]!.as ?? (cluster.clients.includes(name) ? "phone" : "server"),
+    mood: isDown ? "crashed" : isCutOff ? "puzzled" : "glad",
+    colour: palette[isDown ? "plain" : (role?.tone ?? face?.tone ?? "plain")],
+    isSolid: !isDown && role?.tone !== undefined,
+    lines: isDown || face === null ? [] : [face.text, ...(face.detail ? [face.detail] : [])],
+  } as const;
   return shape(
     "g",
     { class: "process" },
-    ...drawTimer(place, r + 6, timer, nowUs),
-    shape("rect", { ...outline, fill: palette.surface }),
-    shape("rect", { ...outline, ...border, fill: colour, "fill-opacity": isSolid ? 1 : 0.12 }),
-    ...inside.map((content, at) =>
-      text(content, x, y + (at - (inside.length - 1) / 2) * size * 1.25, {
-        size: sizeToFit(content, at === 0 ? size + 2 : size - 2, 1.75 * r),
-        fill: isSolid ? palette.surface : colour,
-        isBold: true,
-      }),
-    ),
-    ...drawCaption(ring, lane, inside[0] === name ? "" : name, lanes[lane]!),
+    ...drawTimer(place, ring.radius + 7, timer, cluster),
+    shape("g", { "data-id": laneId(lane) }, ...drawCharacter(look, place.x, place.y, 0.88 * ring.radius, palette)),
+    ...drawCaption(ring, lane, name, cluster.lanes[lane]!),
   );
 };
 
@@ -214,9 +173,11 @@ export const squareAt = ({ x, y }: Place, half: number): Box => ({
   height: 2 * half,
 });
 
-/** The room that the processes take, with their names and strips. */
-export const boxesOf = (ring: Ring): readonly Box[] =>
-  ring.places.flatMap((place) => [squareAt(place, ring.radius), captionBoxOf(place, ring)]);
+/** The room that the processes take, with their names, strips and areas. */
+export const boxesOf = (ring: Ring): readonly Box[] => [
+  ...ring.places.flatMap((place) => [squareAt(place, ring.radius), captionBoxOf(place, ring)]),
+  ...areasOf(ring).map(({ label }) => label),
+];
 
 const boxOf = (content: string, { x, y }: Place, { size, width: most }: Ring): Box => {
   const [width, height] = [widthOf(content, size - 1) + 10, size + 6];
@@ -304,31 +265,48 @@ export const spotOf = ({ id }: Traveller, { x, y }: Place): Spot => ({
   height: touchSize,
 });
 
+/**
+ * The messages that get a label. Equal ones from one sender share it, and it names the sender if another one says the
+ * same.
+ */
+const labelled = (travellers: readonly Traveller[], { beat, clip, selected }: StageFrame): readonly Traveller[] => {
+  const all = travellers
+    .toSorted((one, other) => Number(other.id === selected) - Number(one.id === selected))
+    .map((one) => {
+      const { text: content, tone = "plain" } = beat.messages.find(({ id }) => id === one.id) ?? one;
+      return { ...one, text: content, tone };
+    });
+  return all.flatMap((one) => {
+    const alike = all.filter((other) => other.text === one.text && other.isLost === one.isLost);
+    if (alike.find(({ from }) => from === one.from) !== one) return [];
+    const hasRival = alike.some(({ from }) => from !== one.from) && !one.isReply;
+    return hasRival ? { ...one, text: `${clip.board.lanes[one.from]}: ${one.text}` } : one;
+  });
+};
+
 /** Labels go beside their messages, as long as they hide nothing. */
 const messageLabelsOf = (ring: Ring, frame: StageFrame, travellers: readonly Traveller[], taken: Box[]) =>
-  travellers
-    .toSorted((one, other) => Number(other.id === frame.selected) - Number(one.id === frame.selected))
-    .flatMap(({ id, from, to, share, isLost, ...flight }) => {
-      const { text: content, tone = "plain" } = frame.beat.messages.find((one) => one.id === id) ?? flight;
-      const { x, y } = pointOn(ring, from, to, share);
-      const [up, aside] = [ring.size + 9, widthOf(content, ring.size - 1) / 2 + 19];
-      const offsets = [
-        [0, -up],
-        [0, up],
-        [aside, 0],
-        [-aside, 0],
-      ] as const;
-      const boxes = offsets.map(([right, down]) => boxOf(content, { x: x + right, y: y + down }, ring));
-      const box = boxes.find((one) => taken.every((other) => overlapOf(one, other) < 12));
-      if (box === undefined && id !== frame.selected) return [];
-      taken.push(box ?? boxes[0]!);
-      return { id, isLost, tone, text: content, box: taken.at(-1)! };
-    });
+  labelled(travellers, frame).flatMap(({ id, from, to, share, isLost, text: content, tone }) => {
+    const { x, y } = pointOn(ring, from, to, share);
+    const [up, aside] = [ring.size + 9, widthOf(content, ring.size - 1) / 2 + 19];
+    const offsets = [
+      [0, -up],
+      [0, up],
+      [aside, 0],
+      [-aside, 0],
+    ] as const;
+    const boxes = offsets.map(([right, down]) => boxOf(content, { x: x + right, y: y + down }, ring));
+    const box = boxes.find((one) => taken.every((other) => overlapOf(one, other) < 12));
+    if (box === undefined && id !== frame.selected) return [];
+    taken.push(box ?? boxes[0]!);
+    return { id, isLost, tone, text: content, box: taken.at(-1)! };
+  });
 
 export const drawRing = (frame: StageFrame, room: Room): StageDrawing => {
   const { clip, beat, nowUs } = frame;
-  const cluster = { names: clip.board.lanes, clients: clip.board.clients, links: clip.links, lanes: beat.lanes, nowUs };
-  const ring = ringOf(beat.lanes, room);
+  const { board, links, timerUsMax, figure } = clip;
+  const cluster = { names: board.lanes, clients: board.clients, links, lanes: beat.lanes, timerUsMax, nowUs };
+  const ring = ringOf(beat.lanes, figure.scenery, room);
   const { places, radius, size } = ring;
   const travellers = spacedOut(frame.travellers, ring);
   const placeOf = ({ from, to, share }: Traveller): Place => pointOn(ring, from, to, share);
@@ -341,6 +319,7 @@ export const drawRing = (frame: StageFrame, room: Room): StageDrawing => {
   const alive = travellers.filter(({ isLost }) => !isLost);
   const labels = messageLabelsOf(ring, frame, travellers, taken);
   const layers = [
+    drawScenery(ring),
     drawLinks(ring, cluster),
     alive.map((one) =>
       line(placeOf(one), pointOn(ring, one.from, one.to, 1), {

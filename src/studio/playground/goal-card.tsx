@@ -7,6 +7,11 @@ import { Button } from "../page/controls.tsx";
 import type { Standing } from "./playground-store.ts";
 import type { PlayProps } from "./stage.tsx";
 
+export interface GoalProps extends PlayProps {
+  /** For a single goal between two steps: goes on with the lesson. */
+  readonly onDone?: (() => void) | undefined;
+}
+
 const headlines: { readonly [Name in Exclude<Standing, "open">]: string } = {
   won: "You did it!",
   shown: "That is one way.",
@@ -37,7 +42,8 @@ const Outcome = ({
   store,
   goal,
   standing,
-}: PlayProps & { readonly goal: ShownGoal; readonly standing: keyof typeof headlines }): JSX.Element => {
+  onDone,
+}: GoalProps & { readonly goal: ShownGoal; readonly standing: keyof typeof headlines }): JSX.Element => {
   const { goals } = store.playground;
   const next = goals[goals.indexOf(goal) + 1];
   return (
@@ -51,8 +57,8 @@ const Outcome = ({
             Now you try
           </Button>
         )}
-        <Button class={standing === "shown" ? "" : "primary"} onClick={() => store.chooseGoal(next?.id)}>
-          {next === undefined ? "Play freely" : "Next goal"}
+        <Button class={standing === "shown" ? "" : "primary"} onClick={onDone ?? (() => store.chooseGoal(next?.id))}>
+          {onDone ? "Go on" : next === undefined ? "Play freely" : "Next goal"}
         </Button>
       </div>
     </>
@@ -108,10 +114,10 @@ const Demonstration = ({ store }: PlayProps): JSX.Element => {
   );
 };
 
-const Body = ({ store }: PlayProps): JSX.Element => {
+const Body = ({ store, onDone }: GoalProps): JSX.Element => {
   const [goal, standing] = [store.goal.value, store.standing.value];
   if (goal === undefined) return <p>{store.playground.caption}</p>;
-  if (standing !== "open") return <Outcome store={store} goal={goal} standing={standing} />;
+  if (standing !== "open") return <Outcome store={store} goal={goal} standing={standing} onDone={onDone} />;
   return store.demonstration.value === undefined ? (
     <Task key={goal.id} store={store} goal={goal} />
   ) : (
@@ -120,7 +126,7 @@ const Body = ({ store }: PlayProps): JSX.Element => {
 };
 
 /** The goals, the present one with its help, and the news that it is reached. */
-export const GoalCard = ({ store }: PlayProps): JSX.Element => {
+export const GoalCard = ({ store, onDone }: GoalProps): JSX.Element => {
   const card = useRef<HTMLDivElement>(null);
   const standing = store.standing.value;
   // On a phone, the winning move may have been made far below the card.
@@ -129,9 +135,10 @@ export const GoalCard = ({ store }: PlayProps): JSX.Element => {
   }, [standing]);
   return (
     <section class="goals" aria-label="Goal">
-      {store.playground.goals.length > 0 && <GoalTabs store={store} />}
+      {onDone !== undefined && <h2>Try it yourself: {store.goal.value?.title}</h2>}
+      {onDone === undefined && store.playground.goals.length > 0 && <GoalTabs store={store} />}
       <div ref={card} class="card goal" data-standing={standing} aria-live="polite">
-        <Body store={store} />
+        <Body store={store} onDone={onDone} />
       </div>
     </section>
   );

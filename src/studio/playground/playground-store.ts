@@ -73,13 +73,17 @@ export class PlaygroundStore {
     this.playground = playground;
     this.#engine = engine;
     this.view = signal(playground.view);
-    const { goals } = progress.of(lessonId);
-    const first = playground.goals.find(({ id }) => !goals.includes(id));
-    this.playback = new Playback(engine.clip, freshSession(first?.id), playground.isLive);
+    this.playback = new Playback(engine.clip, freshSession(this.#openGoal), playground.isLive);
     effect(() => {
       if (this.playback.judgement.value?.isReached === true && this.standing.peek() === "open") this.#reach();
     });
     effect(() => this.#pauseForTraitor(this.playback.beat.value));
+  }
+
+  /** The first goal that the student has not won. */
+  get #openGoal(): string | undefined {
+    const { goals } = progress.of(this.lessonId);
+    return this.playground.goals.find(({ id }) => !goals.includes(id))?.id;
   }
 
   /** The session as a part of a link. Actions after the playhead are left out, except for one that is just taking effect. */
@@ -92,7 +96,7 @@ export class PlaygroundStore {
 
   /** Starts with the session of a link, or afresh if there is none or it is damaged. */
   async open(link: string): Promise<void> {
-    const [fresh, linked] = [this.playback.session.value, parseSession(link)];
+    const [fresh, linked] = [freshSession(this.#openGoal), parseSession(link)];
     if (linked !== undefined && (await this.playback.show(this.#borrow(linked.session), linked.atUs))) return;
     // A goal that the student has chosen meanwhile takes the place of the link.
     if (linked !== undefined && this.playback.error.value === "") return;
@@ -104,6 +108,10 @@ export class PlaygroundStore {
 
   chooseGoal(id: string | undefined): Promise<void> {
     return this.#start(freshSession(id));
+  }
+
+  chooseOpenGoal(): Promise<void> {
+    return this.chooseGoal(this.#openGoal);
   }
 
   /** In free play, the timeouts are drawn anew. */

@@ -3,7 +3,7 @@ import type { JSX } from "preact";
 import { useMemo } from "preact/hooks";
 import { prefersStill } from "../page/reduced-motion.ts";
 import { usePlayback } from "../page/use-playback.ts";
-import { GoalCard } from "./goal-card.tsx";
+import { GoalCard, type GoalProps } from "./goal-card.tsx";
 import { LiveViews, Settings, Transit, Verdicts } from "./side-panels.tsx";
 import { type PlayProps, Stage } from "./stage.tsx";
 import { Narration, Requests, Transport } from "./transport.tsx";
@@ -22,7 +22,8 @@ export const PlaygroundView = ({
   store,
   height,
   scale,
-}: PlayProps & { readonly height: number; readonly scale: number }): JSX.Element => {
+  onDone,
+}: GoalProps & { readonly height: number; readonly scale: number }): JSX.Element => {
   const { playback } = store;
   const isPlaying = useComputed(() => {
     const pace = playback.pace.value;
@@ -37,7 +38,7 @@ export const PlaygroundView = ({
   );
   return (
     <>
-      <GoalCard store={store} />
+      <GoalCard store={store} onDone={onDone} />
       <div
         class="card space-time playground"
         data-main={main.value}

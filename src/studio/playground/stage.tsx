@@ -1,15 +1,14 @@
 import { useSignal } from "@preact/signals";
 import type { CSSProperties, JSX } from "preact";
-import { useEffect, useLayoutEffect, useMemo, useRef } from "preact/hooks";
+import { useEffect, useMemo } from "preact/hooks";
 import type { Beat, Clip, Offer } from "../../tools/lesson-engine/playground/clip.ts";
 import { SvgOf, useWidth } from "../lesson/drawing-view.tsx";
-import { Button } from "../page/controls.tsx";
 import { prefersStill } from "../page/reduced-motion.ts";
-import { useWindowEvent } from "../page/use-window-event.ts";
-import { drawRing, type StageDrawing } from "./draw-ring.ts";
+import { ActionMenu, menuPlaceOf, spotStyle } from "./action-menu.tsx";
+import { drawRing } from "./draw-ring.ts";
 import { LiveDiagram } from "./live-diagram.ts";
 import type { PlaygroundStore, Subject } from "./playground-store.ts";
-import { type Spot, StageMotion } from "./stage-motion.ts";
+import { StageMotion } from "./stage-motion.ts";
 
 export interface PlayProps {
   readonly store: PlaygroundStore;
@@ -37,68 +36,30 @@ const describeSubject = (
 const isSame = (one: Subject, other: Subject | undefined): boolean =>
   one.kind === other?.kind && one.target === other.target;
 
-/** The choices for one process or message. What the system model forbids is listed with its reason. */
-const ActionMenu = ({
+/** What the system model forbids is listed with its reason. */
+const SubjectMenu = ({
   store,
   subject,
   place,
 }: PlayProps & { readonly subject: Subject; readonly place: CSSProperties }): JSX.Element => {
-  const menu = useRef<HTMLDivElement>(null);
-  const { name, state, offers } = describeSubject(subject, store.playback.clip.value!, store.playback.beat.value!);
-  const { detail } =
-    store.playback.beat.value!.messages.find(({ id }) => subject.kind === "message" && id === subject.target) ?? {};
+  const beat = store.playback.beat.value!;
+  const { name, state, offers } = describeSubject(subject, store.playback.clip.value!, beat);
+  const { detail } = beat.messages.find(({ id }) => subject.kind === "message" && id === subject.target) ?? {};
   const refused = offers.filter(({ whyNot }) => whyNot !== "");
-  useLayoutEffect(() => {
-    const opener = document.activeElement as HTMLElement | null;
-    menu.current!.querySelector("button")!.focus({ preventScroll: true });
-    // The message that opened the menu may be gone, so the focus falls back to the transport.
-    return () =>
-      (opener?.closest(".spot.lane") ? opener : document.querySelector<HTMLElement>(".transport .plays"))?.focus({
-        preventScroll: true,
-      });
-  }, []);
-  useWindowEvent("keydown", ({ key }) => key === "Escape" && store.select(undefined));
-  useWindowEvent("pointerdown", ({ target }) => {
-    if ((target as Element).closest(".action-menu, .spot, .transit") === null) store.select(undefined);
-  });
   return (
-    <div ref={menu} class="card action-menu" role="dialog" aria-label={name} style={place}>
-      <b>
-        {name} <small>{state}</small>
-      </b>
-      {detail && <small>{detail}</small>}
-      <div>
-        {offers.flatMap((offer) =>
-          offer.whyNot === "" ? (
-            <Button key={offer.text} class={offer.verb.replace(" ", "-")} onClick={() => store.act(offer)}>
-              {offer.text}
-            </Button>
-          ) : (
-            []
-          ),
-        )}
-      </div>
+    <ActionMenu
+      {...{ name, state, detail, place }}
+      acts={offers.filter(({ whyNot }) => whyNot === "")}
+      onAct={(offer) => store.act(offer)}
+      onClose={() => store.select(undefined)}
+    >
       {[...new Set(refused.map(({ whyNot }) => whyNot))].map((reason) => (
         <small key={reason}>
           <s>{refused.flatMap(({ text, whyNot }) => (whyNot === reason ? text : [])).join(", ")}</s> {reason}
         </small>
       ))}
-      <Button class="close" label="Close" onClick={() => store.select(undefined)}>
-        ×
-      </Button>
-    </div>
+    </ActionMenu>
   );
-};
-
-const percent = (share: number): string => `${100 * share}%`;
-
-/** A menu opens towards the middle of the picture. */
-const menuPlaceOf = ({ spots, width, height }: StageDrawing, subject: Subject): CSSProperties => {
-  const { x = width / 2, y = 0, height: size = 0 } = spots.findLast((spot) => isSame(spot, subject)) ?? {};
-  return {
-    "--x": percent(x / width),
-    [y < height / 2 ? "--top" : "--bottom"]: `calc(${percent(Math.min(y, height - y) / height)} + ${size / 2}px)`,
-  };
 };
 
 /** The picture of the run, with a button over each process and each message. */
@@ -135,7 +96,6 @@ export const Stage = ({
   };
   const room = { width: width / scale, height };
   const drawing = store.view.value === "ring" ? drawRing(frame, room) : diagram.draw(frame, room, motion);
-  const placeOf = ({ x, y }: Spot) => ({ left: percent(x / drawing.width), top: percent(y / drawing.height) });
   return (
     <div ref={element} class="stage drawing" data-frame={frames.value}>
       <SvgOf drawing={drawing} />
@@ -149,7 +109,7 @@ export const Stage = ({
           tabIndex={spot.kind === "lane" && !spot.isLabel ? 0 : -1}
           aria-label={describeSubject(spot, clip, beat).name}
           aria-expanded={isSame(spot, subject)}
-          style={{ ...placeOf(spot), width: `${spot.width * scale}px`, height: `${spot.height * scale}px` }}
+          style={spotStyle(spot, drawing, scale)}
           // A message would have moved on before the click ends.
           onPointerDown={() => {
             playback.isHeld.value = true;
@@ -159,11 +119,14 @@ export const Stage = ({
         />
       ))}
       {subject !== undefined && (
-        <ActionMenu
+        <SubjectMenu
           key={`${subject.kind} ${subject.target}`}
           store={store}
           subject={subject}
-          place={menuPlaceOf(drawing, subject)}
+          place={menuPlaceOf(
+            drawing.spots.findLast((spot) => isSame(spot, subject)),
+            drawing,
+          )}
         />
       )}
     </div>

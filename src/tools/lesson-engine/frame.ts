@@ -2,6 +2,8 @@
 import type { Cell, StateView, Tone } from "../simulator/index.ts";
 import type { Lesson, LessonPart, Question } from "./lesson.ts";
 import type { Picture } from "./picture.ts";
+import type { Scenery } from "./place.ts";
+import type { Verb } from "./playground/playground.ts";
 import type { Drill } from "./practice.ts";
 import type { ShownRing } from "./ring.ts";
 import type { Verdict } from "./verdict.ts";
@@ -14,6 +16,9 @@ interface Marked {
   /** Whether the mark is part of this step, or is named by the caption. All other marks are shown only as context. */
   readonly isCurrent: boolean;
 }
+
+/** Identifies a lane among the marks of a figure. */
+export const laneId = (lane: number): string => `lane ${lane}`;
 
 export interface Arrow extends Marked {
   readonly from: number;
@@ -53,6 +58,7 @@ export interface Cut extends Rows {
 /** A space-time diagram. Time goes down, by one row for each input. */
 export interface Figure {
   readonly lanes: readonly string[];
+  readonly scenery: Scenery;
   readonly rows: number;
   /** The rows from here on must be in view. */
   readonly firstRow: number;
@@ -78,6 +84,23 @@ export type Play = {
 export interface Phrase {
   readonly text: string;
   readonly tone?: Tone;
+  /** The ids of the marks that it names, and whether they belong to an earlier step. */
+  readonly marks?: readonly string[];
+  readonly isEarlier?: boolean;
+}
+
+/** A lane or a message that the student can touch. The answer to a right act is empty. */
+export interface Target {
+  readonly id: string;
+  readonly name: string;
+  readonly acts: readonly { readonly verb: Verb; readonly text: string; readonly answer: string }[];
+}
+
+/** A move for which the picture waits at a row. It is made once each right act is. */
+export interface ShownTask {
+  readonly row: number;
+  readonly text: string;
+  readonly targets: readonly Target[];
 }
 
 /** The views from a row of the figure on. */
@@ -108,10 +131,14 @@ export interface Frame {
   readonly bug: string | undefined;
   readonly condition: string | undefined;
   readonly question: Question | undefined;
+  readonly tasks: readonly ShownTask[];
+  readonly goal: string | undefined;
   readonly play?: Play;
   /** The questions of a practice step. */
   readonly drill?: Drill | undefined;
   readonly figure: Figure;
+  /** The row from which the step plays. */
+  readonly startRow: number;
   readonly legend: string;
   readonly main: Picture["main"];
   /** The step as a ring of processes, if its run offers that. */

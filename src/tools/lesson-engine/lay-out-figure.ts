@@ -4,7 +4,9 @@ import { viewOf } from "../trace/index.ts";
 import type { Arrow, Band, Cut, Figure, Point } from "./frame.ts";
 import { type Labeller, labellerOf, roleOf } from "./label-events.ts";
 import { type MadeMove, type Progress, sendsOf } from "./make-moves.ts";
+import type { Move } from "./moves.ts";
 import type { EventLabel, Picture } from "./picture.ts";
+import { sceneryOf } from "./place.ts";
 
 type Sent = Omit<Arrow, "endRow" | "fate">;
 
@@ -157,6 +159,9 @@ export interface Moment {
   readonly row: number;
   readonly snapshot: Snapshot;
   readonly events: readonly TraceEvent[];
+  /** The move that led here, and the messages that it delivered or lost. */
+  readonly move?: Move;
+  readonly ended: readonly Arrow[];
 }
 
 const bandsOf = (picture: Picture, lane: number, moments: readonly Moment[]): readonly Band[] => {
@@ -207,14 +212,17 @@ export const layOutFigure = (picture: Picture, start: Snapshot, progress: Progre
   const builder = new FigureBuilder(labellerOf(picture, viewOf(result.trace!)), last, picture.msPerRow);
   const [sends, byMove] = [sendsOf(last), eventsByMove(progress)];
   const boots = last.events.filter(({ at }) => at < 1);
-  const moments: Moment[] = [{ row: -1, snapshot: start, events: [] }];
+  const moments: Moment[] = [{ row: -1, snapshot: start, events: [], ended: [] }];
   const add = ({ move, lost, snapshot }: MadeMove, events: readonly TraceEvent[], isCurrent: boolean): void => {
     const ids = lost.map((at) => sends[at]!.id);
-    if (move.kind === "loss") moments.push({ row: builder.addLosses(ids, isCurrent), snapshot, events: [] });
-    if (move.kind === "summary") moments.push({ row: builder.addSummary(move.text, events, ids), snapshot, events });
+    const { length } = builder.arrows;
+    const reach = (row: number, seen = events): void =>
+      void moments.push({ row, snapshot, events: seen, move, ended: builder.arrows.slice(length) });
+    if (move.kind === "loss") reach(builder.addLosses(ids, isCurrent), []);
+    if (move.kind === "summary") reach(builder.addSummary(move.text, events, ids));
     if (move.kind !== "inputs") return;
     const instant = move.inputs.length === 0 ? picture.instant?.(snapshot) : null;
-    moments.push({ row: builder.addInputs(events, snapshot.nowMs, isCurrent, instant), snapshot, events });
+    reach(builder.addInputs(events, snapshot.nowMs, isCurrent, instant));
   };
   builder.addInputs(boots, 0, firstMove === 0);
   for (const [index, made] of progress.made.slice(0, firstMove).entries()) add(made, byMove[index]!, false);
@@ -226,6 +234,7 @@ export const layOutFigure = (picture: Picture, start: Snapshot, progress: Progre
   const lanes = picture.lanes ?? last.names;
   const figure: Figure = {
     lanes,
+    scenery: sceneryOf(picture, lanes),
     rows,
     firstRow: Math.max(0, Math.min(firstMove > 0 && firstMove === progress.made.length ? rows : firstRow, rows - 1)),
     arrows,

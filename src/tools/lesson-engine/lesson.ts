@@ -67,6 +67,8 @@ export interface LessonStep {
   readonly question?: Question;
   /** A game that starts after the step's moves. Only the last step of a run may have a game. */
   readonly game?: Game;
+  /** The id of a goal of the playground, which the student tries right after this step. */
+  readonly goal?: string;
   /**
    * What the checker must say after this step. The page then shows it. A liveness property is `pending` while it has
    * an obligation, and `violated` only if nothing more can happen.

@@ -56,7 +56,8 @@ export const linkCaption = (
     const tone = marks.some((mark) => "isAtFault" in mark && mark.isAtFault) ? "bad" : marks[0]!.tone;
     // In a name such as `lost prepare(3)`, the first word is ordinary text. Only the label gets the event's tone.
     const { text: label } = marks[0]!;
-    return [...(label === name ? [] : [{ text: name.slice(0, -label.length) }]), { text: label, tone }];
+    const phrase = { text: label, tone, marks: marks.map(({ id }) => id), isEarlier: written !== part };
+    return label === name ? phrase : [{ text: name.slice(0, -label.length) }, phrase];
   });
   const current = <One extends Mark>(mark: One): One => (named.has(mark) ? { ...mark, isCurrent: true } : mark);
   const firstRow = Math.min(figure.firstRow, ...[...named].map((mark) => ("row" in mark ? mark.row : mark.endRow)));

@@ -24,16 +24,30 @@ export type Input =
   | { readonly kind: "heal" }
   | { readonly kind: "fault"; readonly fault: Timeless<Fault>; readonly lastsMs: number | undefined };
 
+/** What the page says when the student has to make a move. */
+export interface Task {
+  /** What to achieve, such as "Keep the news from Bob." */
+  readonly text: string;
+  /** The answer to a wrong move that has no reply of its own. */
+  readonly hint: string;
+  /** Answers to wrong moves, by verb and lane: `crash Ann`, `drop to Bob`, `deliver from Ann`, or just `crash`. */
+  readonly replies?: { readonly [move: string]: string };
+  /** The text of the button that makes the move. A request needs one. */
+  readonly button?: string;
+  /** The lane that has the `button`. Default: the process or message that the move is about. */
+  readonly at?: string;
+}
+
 /** What happens next in a lesson's run. Disk writes become durable by themselves. */
-export type Move =
-  /** Inputs that share one moment and one row of the picture. */
+export type Move = { readonly task?: Task } /** Inputs that share one moment and one row of the picture. */ & (
   | { readonly kind: "inputs"; readonly inputs: readonly Input[]; readonly atMs?: number }
   | { readonly kind: "loss"; readonly messages: Messages }
   | { readonly kind: "decisions"; readonly edits: readonly Edit[] }
   /** Delivers messages, and the messages that they cause, until none is left. Allowed only inside a summary. */
   | { readonly kind: "drain"; readonly messages: Messages }
   /** Moves that run, but are drawn as one line of text. */
-  | { readonly kind: "summary"; readonly text: string; readonly moves: readonly Move[] };
+  | { readonly kind: "summary"; readonly text: string; readonly moves: readonly Move[] }
+);
 
 const input = (one: Input): Move => ({ kind: "inputs", inputs: [one] });
 
@@ -62,8 +76,8 @@ export const allArrive = (messages: Messages = {}): Move => input({ kind: "arriv
  */
 export const drains = (messages: Messages = {}): Move => ({ kind: "drain", messages });
 
-/** Drops the messages in transit from one process to another, or only those that match the pattern. */
-export const loses = (from: string, to: string, message?: MessagePattern): Move => ({
+/** Drops the messages in transit from one process to others, or only those that match the pattern. */
+export const loses = (from: string, to: string | readonly string[], message?: MessagePattern): Move => ({
   kind: "loss",
   messages: { from, to, message },
 });
@@ -92,6 +106,7 @@ export const decides = (...edits: readonly Edit[]): Move => ({ kind: "decisions"
 const inputsOf = (move: Move): readonly Input[] => {
   assert(move.kind === "inputs", "`together` and `at` take only inputs: put a loss or a summary beside them");
   assert(move.atMs === undefined, "`at` goes around `together`, not inside it or another `at`");
+  assert(move.task === undefined, "`byStudent` goes around `together` and `at`, not inside them");
   return move.inputs;
 };
 
@@ -112,6 +127,12 @@ export const at = (atMs: number, ...moves: readonly Move[]): Move => ({
  * Runs moves, but draws them as one line of text. Use it for moves that the lesson is not about, or has shown before.
  */
 export const summary = (text: string, ...moves: readonly Move[]): Move => ({ kind: "summary", text, moves });
+
+/** The step waits until the student has made this move in the picture. Inside a summary, the move just happens. */
+export const byStudent = (move: Move, task: Task): Move => {
+  assert(move.kind === "inputs" || move.kind === "loss", "`byStudent` takes an input or a loss");
+  return { ...move, task };
+};
 
 export const fits = (pattern: MessagePattern, message: unknown): boolean => {
   if (typeof pattern === "function") return pattern(message) === true;

@@ -1,5 +1,5 @@
 import type { Edit, TraceEvent } from "../../model/index.ts";
-import { UsageError } from "../simulator/index.ts";
+import { microseconds, UsageError } from "../simulator/index.ts";
 import { checkOneOf } from "./check-shape.ts";
 import type { Frame, PerformedLesson, ToldVerdict } from "./frame.ts";
 import { judgeStep, refuseViolations } from "./judge-step.ts";
@@ -13,7 +13,8 @@ import { playGame } from "./play-game.ts";
 import { practiceMoves, practiceOf } from "./practice.ts";
 import { type PreparedRun, prepareRun, type RulesOfBug } from "./prepare-run.ts";
 import { stepIdsOf } from "./step-ids.ts";
-import { motionOf, ringMotionOf } from "./step-motion.ts";
+import { motionOf, ringMotionOf, startRowOf } from "./step-motion.ts";
+import { tasksOf } from "./tasks.ts";
 import { validateLesson } from "./validate-lesson.ts";
 import type { LessonProperty, Verdict } from "./verdict.ts";
 
@@ -60,7 +61,12 @@ const legendOf = ({ legend }: Picture, { arrows }: Frame["figure"]): string =>
     .join(" ");
 
 /** In a game or a practice step, the student works on the diagram. */
-const ringOf = ({ lesson, run, picture }: Stage, step: LessonStep, laidOut: LaidOut): Frame["ring"] => {
+const ringOf = (
+  { lesson, run, picture, start }: Stage,
+  step: LessonStep,
+  laidOut: LaidOut,
+  { made }: Progress,
+): Frame["ring"] => {
   const { ring = lesson.ring } = run;
   if (ring === undefined || (step.game ?? practiceOf(step)) !== undefined) return undefined;
   const { view = "ring", clients = [] } = ring;
@@ -73,7 +79,11 @@ const ringOf = ({ lesson, run, picture }: Stage, step: LessonStep, laidOut: Laid
     arrows.some(({ fate }) => fate === "in transit") ? "A disc is a message on its way." : [],
     arrows.some(({ fate, isCurrent }) => isCurrent && fate === "lost") ? "× marks a lost message." : [],
   ];
-  return { view, clients, legend: legend.flat().join(" "), motion: ringMotionOf(laidOut, ring, picture) };
+  const timers = [start.run, ...made].flatMap(({ snapshot }) =>
+    snapshot.timers.filter(({ name }) => name === ring.timer),
+  );
+  const timerUsMax = Math.max(1, ...timers.map(({ setAtMs, dueAtMs }) => (dueAtMs - setAtMs) * microseconds));
+  return { view, clients, timerUsMax, legend: legend.flat().join(" "), motion: ringMotionOf(laidOut, ring, picture) };
 };
 
 const refuseUnusedTimer = ({ lesson, run }: Stage, { made }: Progress): void => {
@@ -105,9 +115,12 @@ const frameOf = (stage: Stage, step: LessonStep, before: Progress, after: Progre
     title: step.title,
     caption,
     figure,
+    startRow: startRowOf(laidOut),
+    tasks: tasksOf(laidOut, picture, startRowOf(laidOut)),
+    goal: step.goal,
     legend: legendOf(picture, figure),
     main: picture.main,
-    ring: ringOf(stage, step, laidOut),
+    ring: ringOf(stage, step, laidOut, after),
     action: step === run.steps[0] ? run.action : undefined,
     scenario: after.prepared.scenario.id,
     bug: run.bug,
@@ -142,6 +155,8 @@ const gameFrameOf = (stage: Stage, step: LessonStep, before: Progress, chosen: r
   const { picture, start, property } = stage;
   const opening = makeMoves(before, step.moves);
   const frame = frameOf(stage, step, before, opening);
+  if (frame.tasks.length > 0)
+    throw new UsageError("a step with a game can't have moves of the student: use a step before it");
   const { previous, last, play, verdict } = playGame(step.game!, step.property ?? property, opening, chosen);
   if (play.kind === "over" && play.isWon) refuseUnusedDecisions(stage.run, last);
   const viewsOf = ({ run: { snapshot } }: Progress, answers: readonly string[]): Frame["views"] =>
@@ -156,7 +171,12 @@ const gameFrameOf = (stage: Stage, step: LessonStep, before: Progress, chosen: r
   };
   return {
     ...frame,
-    ...(last.made.length > opening.made.length && { figure, motion, legend: legendOf(picture, figure) }),
+    ...(last.made.length > opening.made.length && {
+      figure,
+      startRow: startRowOf(laidOut),
+      motion,
+      legend: legendOf(picture, figure),
+    }),
     views: viewsOf(last, chosen),
     viewsBefore: viewsOf(previous, chosen.slice(0, -1)),
     verdict: told(verdict, step, step.property ?? property),

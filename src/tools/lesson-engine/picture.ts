@@ -24,12 +24,28 @@ export interface EventLabel {
   readonly beside?: readonly Omit<EventLabel, "beside">[];
 }
 
+export type Character = "server" | "phone" | "disk";
+
+/** How a lane looks, and where it stands in the cluster. */
+export interface Place {
+  /** Default: in the cluster, a phone for a client and otherwise a server. In the diagram, only the name. */
+  readonly as?: Character;
+  /** From 0 to 1, from left to right and from top to bottom. Default: in a ring. */
+  readonly at?: readonly [x: number, y: number];
+  /** Lanes with the same area, such as a city, get one frame with that name. */
+  readonly area?: string;
+}
+
 /** How a lesson draws its runs. Omitted fields default to the labels and views of the scenario. */
 export interface Picture {
   /** Default: the names of the processes. */
   readonly lanes?: readonly string[];
   /** The id of the process that each lane belongs to, if the lanes are not the processes in their order. */
   readonly processes?: readonly NodeId[];
+  /** The character of a lane, and its place in the cluster. */
+  place?(lane: string): Place | null;
+  /** A map behind the cluster. Each string is a row, in which each `#` is a dot. */
+  readonly map?: readonly string[];
   /** How to read the labels, and what is not drawn. */
   readonly legend?: string;
   /** Labels a message, or returns null to leave it out. `before` holds the earlier events of the run. */

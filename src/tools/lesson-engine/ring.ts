@@ -21,6 +21,8 @@ export interface RingAt {
 /** The ring of one step, as plain data. */
 export interface ShownRing extends Required<Pick<StepRing, "view" | "clients">> {
   readonly legend: string;
+  /** The longest timeout so far. A full arc stands for it, so that the arcs of all processes can be compared. */
+  readonly timerUsMax: number;
   readonly motion: readonly RingAt[];
 }
 

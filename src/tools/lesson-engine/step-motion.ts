@@ -39,6 +39,10 @@ const momentsOf = ({ figure, moments }: LaidOut): readonly Moment[] =>
     row: Math.min(figure.rows - 1, Math.max(...moments.slice(0, at + 1).map(({ row }) => row))),
   }));
 
+/** The row from which a step plays. A step may only deliver or lose messages of an earlier one, and so add no row. */
+export const startRowOf = ({ figure, moments }: LaidOut): number =>
+  Math.max(-0.5, Math.min(moments[0]!.row, figure.rows - (moments.length > 1 ? 2 : 1)));
+
 /** The views at each moment of a step. */
 export const motionOf = (laidOut: LaidOut, viewsOf: PreparedRun["views"]): readonly ViewsAt[] =>
   momentsOf(laidOut).flatMap((moment, at, moments) => [

@@ -49,6 +49,7 @@ const stepShape: Shape<LessonStep> = {
   handler: "string?",
   question: "object?",
   game: "object?",
+  goal: "string?",
   verdict: "string?",
   story: "string?",
   property: "object?",
@@ -56,6 +57,8 @@ const stepShape: Shape<LessonStep> = {
 const pictureShape: Shape<Picture> = {
   lanes: "array?",
   processes: "array?",
+  place: "function?",
+  map: "array?",
   legend: "string?",
   message: "function?",
   event: "function?",
@@ -136,7 +139,16 @@ export const checkSetting = ({ scenario, property, picture, ring }: Omit<LessonR
   checkOneOf(picture?.main, ["messages", "state"], "main", `${place}, picture`);
   if (ring !== undefined) checkShape(ring, ringShape, `${place}, ring`);
   checkOneOf(ring?.view, ["ring", "diagram"], "view", `${place}, ring`);
+  const isMap = picture?.map?.every((row) => typeof row === "string") ?? true;
+  refuseUnless(isMap, `${place}, picture`, "each row of the map must be a string");
   refuseUnless((picture?.msPerRow ?? 1) >= 1, `${place}, picture`, "msPerRow must be at least 1");
+};
+
+const refuseUnknownGoal = ({ runs, playground }: Lesson, place: string): void => {
+  const goals = playground && Array.isArray(playground.goals) ? playground.goals.map((one) => Object(one).id) : [];
+  const unknown = runs.flatMap(({ steps }) => steps).find(({ goal }) => goal !== undefined && !goals.includes(goal));
+  const known = goals.join(", ") || "none";
+  refuseUnless(unknown === undefined, place, `its playground has no goal "${unknown?.goal}". Its goals are: ${known}`);
 };
 
 /** Throws `UsageError` unless a value has the form of a lesson. */
@@ -164,6 +176,7 @@ export const validateLesson = (lesson: Lesson): void => {
       checkStep(step, index === run.steps.length - 1, `${place}, step ${++number}`);
   }
   refuseUnless(number <= stepsMax, place, `it has more than ${stepsMax} steps: split it`);
+  refuseUnknownGoal(lesson, place);
   const ids = [playgroundId, "present", "embed", ...stepIdsOf(lesson)];
   const wrong = ids.find((id, at) => ids.indexOf(id) < at || !/^[a-z\d-]{1,40}$/.test(id));
   refuseUnless(

@@ -25,7 +25,7 @@ it.each<[string, string, readonly Deed[], RegExp]>([
   ["pbft", "no-commits", [waits(20)], /Two correct replicas have skipped/],
   ["membership", "back-from-the-dead", [{ kind: "cut off", at: "Cem" }, waits(600)], /false rumors/],
   [
-    "raft-log",
+    "raft-safety",
     "figure-8",
     [{ kind: "restart", at: "s5" }, { kind: "crash", at: "s1" }, { kind: "time out", at: "s5" }, waits(500)],
     /never committed/,

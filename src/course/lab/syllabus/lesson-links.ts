@@ -17,14 +17,31 @@ const movedSteps: { readonly [released: string]: string } = {
   "system-models/8": "links/4",
   "system-models/9": "links/5",
   "system-models/10": "links/6",
+  ...Object.fromEntries(
+    ["outdated", "figure-8", "old-entry", "elected-without", "overwritten", "own-term", "refused", "in-practice"].map(
+      (step) => [`raft-log/${step}`, `raft-safety/${step}`],
+    ),
+  ),
 };
 
-/** The lesson and the step that a link opens today. */
+/** The lessons to which released goals have moved. */
+const movedGoals: { readonly [released: string]: string } = {
+  "raft-log/outdated-leader": "raft-safety",
+  "raft-log/figure-8": "raft-safety",
+  "raft-log/committed-is-final": "raft-safety",
+};
+
+/** The lesson that has a goal today. */
+export const lessonOfGoal = (id: string, goal: string): string => movedGoals[`${id}/${goal}`] ?? id;
+
+/** The lesson and the step that a link opens today. The `moves` of a playground's link start with their goal. */
 export const placeOf = (
   name: string,
   step: string | undefined,
+  moves = "",
   moved: typeof movedSteps = movedSteps,
 ): { readonly id: string; readonly step: string | undefined } => {
-  const [id = lessonIdOf(name), movedStep = step] = moved[`${lessonIdOf(name)}/${step}`]?.split("/") ?? [];
+  const [id = lessonOfGoal(lessonIdOf(name), moves.split("~")[0]!), movedStep = step] =
+    moved[`${lessonIdOf(name)}/${step}`]?.split("/") ?? [];
   return { id, step: movedStep };
 };

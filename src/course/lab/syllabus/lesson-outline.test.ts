@@ -17,8 +17,8 @@ it("a number in a link names the lesson that had it in 0.3.0", () => {
 
 it("a link to a step that has moved opens its new place, also if it names the lesson by number", () => {
   const moved = { "system-models/7": "links/1" };
-  for (const name of ["system-models", "5"]) expect(placeOf(name, "7", moved)).toEqual({ id: "links", step: "1" });
-  for (const step of ["6", undefined]) expect(placeOf("5", step, moved)).toEqual({ id: "system-models", step });
+  for (const name of ["system-models", "5"]) expect(placeOf(name, "7", "", moved)).toEqual({ id: "links", step: "1" });
+  for (const step of ["6", undefined]) expect(placeOf("5", step, "", moved)).toEqual({ id: "system-models", step });
 });
 
 it("a lesson's duration grows with its steps", () => {

@@ -1,11 +1,16 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { blockAt } from "../../../tools/lesson-engine/code-block.ts";
+import { cuesOf } from "../../../tools/lesson-engine/cues.ts";
 import { layOutScenes } from "../../../tools/lesson-engine/draw/lay-out-scene.ts";
 import { overlapOf } from "../../../tools/lesson-engine/draw/place-labels.ts";
 import {
   arrives,
   arrivesAgain,
+  byStudent,
+  calls,
+  crashes,
+  fires,
   type Lesson,
   type LessonStep,
   loses,
@@ -57,6 +62,22 @@ describe.each(lessons)("the lesson $id", (lesson) => {
     expect(framesText(perform(lesson).frames)).toMatchFileSnapshot(
       `../../../../test/course/golden/lessons/${lesson.id}.steps.golden.txt`,
     ));
+
+  it("tells each caption once, never plays backwards, and shows no sentence before its event has begun", () => {
+    for (const frame of perform(lesson).frames.filter(({ play }) => play === undefined)) {
+      const [cues, { title, figure, caption, tasks }] = [cuesOf(frame), frame];
+      const textOf = (phrases: typeof caption) => phrases.map(({ text }) => text).join("");
+      expect(textOf(cues.flatMap(({ told, afterword }) => [...told, ...afterword]))).toBe(textOf(caption));
+      const rows = [frame.startRow, ...cues.map(({ row }) => row), figure.rows - 1];
+      expect(rows, title).toEqual(rows.toSorted((one, other) => one - other));
+      expect(cues.flatMap(({ task }) => task ?? [])).toEqual(tasks);
+      const startOf = (id: string) =>
+        figure.points.find((one) => one.id === id)?.row ?? figure.arrows.find((one) => one.id === id)!.sentRow;
+      for (const { told, row } of cues)
+        for (const { marks } of told)
+          if (marks) expect(Math.min(...marks.map(startOf)), title).toBeLessThan(row + 1e-9);
+    }
+  });
 
   it("names events in every caption, and shows at most 13 arrows in a step", () => {
     for (const { title, caption, figure, play } of perform(lesson).frames) {
@@ -120,6 +141,15 @@ it.each([
   expect(lessons.find((lesson) => lesson.id === id)!.rule).toMatch(condition);
 });
 
+it.each(["why-distribute", "paxos", "raft-log", "raft-safety"])("each part of %s has a move or a prediction", (id) => {
+  const { frames } = perform(lessons.find((lesson) => lesson.id === id)!);
+  const starts = [...frames.keys()].filter((at) => frames[at]!.part !== frames[at - 1]?.part);
+  const parts = starts.map((first, at) => frames.slice(first, starts[at + 1]));
+  const isActive = (steps: typeof frames) =>
+    steps.some(({ part, tasks, question }) => tasks.length > 0 || (question && part !== "break"));
+  expect(parts.filter((steps) => !isActive(steps)).map(([first]) => first!.title)).toEqual([]);
+});
+
 const games = lessons.flatMap((lesson) =>
   lesson.runs
     .flatMap(({ steps }) => steps)
@@ -144,7 +174,7 @@ describe.each(games)("the game in step $index of $id", ({ lesson, index, game })
 
 const paxosLesson = lessons.find(({ id }) => id === "paxos")!;
 const firstStep = paxosLesson.runs[1]!.steps[0]!;
-const start = firstStep.moves.slice(0, 2);
+const start = [calls("proposer A", "propose", "cat"), fires("proposer A", "proposer.retry")];
 const prepare = (ballot: number) => arrives("proposer A", "acceptor 3", { kind: "prepare", ballot });
 const withFirstStep = (change: Partial<LessonStep>): Lesson => ({
   ...paxosLesson,
@@ -160,6 +190,48 @@ it("draws each copy of a duplicated message, and a message that is not lost as o
     [1, "in transit"],
     [2, "in transit"],
   ]);
+});
+
+const toldIn = (change: Partial<LessonStep>) =>
+  cuesOf(perform(withFirstStep(change)).frames[0]!).map(({ told, afterword, row, task }) =>
+    [row, ...[told, afterword].map((phrases) => phrases.map(({ text }) => text).join("")), task?.text].join("|"),
+  );
+const task = { text: "Do it.", hint: "Look again." };
+
+it("a sentence plays up to its event, and one without an event follows the sentence before it", () => {
+  const caption = "Hello, e.g. you. A [wants cat]. So what? It says “[prepare(1)].” The end";
+  expect(toldIn({ caption, moves: [...start, prepare(1)] })).toEqual([
+    "-0.5|Hello, e.g. you. ||",
+    "0|A wants cat. |So what? |",
+    "4|It says “prepare(1).” |The end|",
+  ]);
+});
+
+it("the student's move comes before the sentence that tells it, and each other move has an answer", () => {
+  const replies = { "crash acceptor 3": "Too much.", deliver: "Too kind." };
+  const moves = [
+    ...start,
+    byStudent(loses("proposer A", "acceptor 3"), { ...task, replies }),
+    arrives("proposer A", "acceptor 1"),
+  ];
+  const caption = "A sends [prepare(1)]. Then comes the [lost prepare(1)].";
+  expect(toldIn({ caption, moves })).toEqual([
+    "1.7|A sends prepare(1). ||Do it.",
+    "5|Then comes the lost prepare(1).||",
+  ]);
+  const { targets } = perform(withFirstStep({ caption, moves })).frames[0]!.tasks[0]!;
+  const answersOf = (end: string) =>
+    targets
+      .filter(({ name }) => name.endsWith(end))
+      .flatMap(({ acts }) => acts.map(({ text, answer }) => `${text}: ${answer}`));
+  const other = "That would be another run. Look again.";
+  expect(answersOf("acceptor 3")).toEqual([
+    "Crash: Too much.",
+    `Cut off: ${other}`,
+    "Deliver now: Too kind.",
+    "Drop: ",
+  ]);
+  expect(answersOf("to acceptor 2")).toEqual(["Deliver now: Too kind.", `Drop: ${other}`]);
 });
 
 it("a lesson fails if a handler throws, also in a run with a bug", () => {
@@ -179,6 +251,20 @@ describe("a lesson fails with a sentence", () => {
     [{ clients: ["A"] }, 'the client "A"'],
   ])("if its ring is %j", (ring, sentence) => {
     expect(() => perform({ ...withFirstStep({}), ring })).toThrow(sentence);
+  });
+
+  it.each([
+    [{ as: "cat" }, "as must be one of server, phone, disk"],
+    [{ at: [2, 0] }, "two numbers from 0 to 1"],
+    [{ at: [0, 0] }, "another lane stands there"],
+    [{ x: 0 }, 'the field "x" is unknown'],
+  ])("if each place is %j", (place, sentence) => {
+    const picture = { ...paxosLesson.picture, place: () => place as never };
+    expect(() => perform({ ...withFirstStep({}), picture })).toThrow(sentence);
+  });
+
+  it("if a step names a goal that the playground lacks", () => {
+    expect(() => perform(withFirstStep({ goal: "win" }))).toThrow('has no goal "win". Its goals are: one-down');
   });
 
   it.each<[string, Partial<LessonStep>, string]>([
@@ -208,6 +294,21 @@ describe("a lesson fails with a sentence", () => {
       "it loses a message that was not sent",
       { moves: [loses("proposer A", "acceptor 3")] },
       "no message from proposer A to acceptor 3 is on its way",
+    ],
+    [
+      "a request of the student has no button",
+      { moves: [byStudent(start[0]!, task)], caption: "" },
+      "give its task `at` and `button`",
+    ],
+    [
+      "a task has no hint",
+      { moves: [byStudent(crashes("acceptor 1"), { text: "" } as never)], caption: "" },
+      '"hint" must be',
+    ],
+    [
+      "a reply is for the right move",
+      { moves: [byStudent(crashes("acceptor 1"), { ...task, replies: { "crash acceptor 1": "No." } })], caption: "" },
+      "is for no wrong move. These are: crash proposer A",
     ],
     ["it names a handler that did not run", { handler: "accept" }, 'no handler "accept" ran'],
     ["it claims a violation that the checker does not find", { verdict: "violated" }, "C4 is not violated here"],

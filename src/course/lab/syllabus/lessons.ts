@@ -13,6 +13,7 @@ import { flpLesson } from "../../textbook/consensus/paxos/flp.lesson.ts";
 import { paxosLesson } from "../../textbook/consensus/paxos/paxos.lesson.ts";
 import { raftElectionLesson } from "../../textbook/consensus/raft/raft-election.lesson.ts";
 import { raftLogLesson } from "../../textbook/consensus/raft/raft-log.lesson.ts";
+import { raftSafetyLesson } from "../../textbook/consensus/raft/raft-safety.lesson.ts";
 import { splitBrainLesson } from "../../textbook/consensus/raft/split-brain.lesson.ts";
 import { consensusLesson } from "../../textbook/consensus/voting/consensus.lesson.ts";
 import { eventualConsistencyLesson } from "../../textbook/convergence/eventual-consistency.lesson.ts";
@@ -84,6 +85,7 @@ const unnumbered: readonly LessonChapter<Omit<Lesson, "number">>[] = [
       flpLesson,
       raftElectionLesson,
       raftLogLesson,
+      raftSafetyLesson,
       pbftLessonOn(pbftScenario),
     ],
   },

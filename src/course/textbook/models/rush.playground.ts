@@ -3,7 +3,7 @@
 import { type Links, type Module, network, stack } from "../../../model/index.ts";
 import { properties } from "../../../tools/checkers/index.ts";
 import { calls, type Goal, type PlaygroundRun } from "../../../tools/lesson-engine/index.ts";
-import type { Snapshot, StateView, Tone } from "../../../tools/simulator/index.ts";
+import type { Cell, Snapshot, StateView, Tone } from "../../../tools/simulator/index.ts";
 import { completes } from "../completion.properties.ts";
 import { queueOf, shopPicture } from "./shop.picture.ts";
 import { budgetMs, shopScenario } from "./shop.setup.ts";
@@ -59,6 +59,13 @@ const waitsView = (snapshot: Snapshot): StateView => {
   return { kind: "bars", title: "Time until an answer", rows };
 };
 
+const queuesView = (snapshot: Snapshot): StateView => {
+  const itemsOf = (node: number) =>
+    queueOf(node, snapshot).map(({ call }): Cell => ({ text: `#${call}`, tone: "blue" }));
+  const rows = snapshot.names.flatMap((name, node) => (node === 0 ? [] : { name, items: itemsOf(node) }));
+  return { kind: "lists", title: "Questions in the queue", rows };
+};
+
 export const rushOf = (servers: number, load: number): PlaygroundRun => {
   const links = network<ShopMessage>("shop");
   const server = stack(shopServer(undefined, false), { links });
@@ -75,7 +82,7 @@ export const rushOf = (servers: number, load: number): PlaygroundRun => {
       legend:
         "A server needs 60 ms for each question. The boxes are its queue, and the latest waiting times of the crowd in ms.",
       event: () => null,
-      views: (snapshot) => [waitsView(snapshot)],
+      views: (snapshot) => [queuesView(snapshot), waitsView(snapshot)],
     },
     delayMs: () => 10,
     msPerSecond: 50,

@@ -3,6 +3,7 @@ import type { EventLabel, Picture } from "../../../tools/lesson-engine/index.ts"
 import { type Cell, hueOf, type Snapshot, type StateView } from "../../../tools/simulator/index.ts";
 import { budgetMs } from "./shop.setup.ts";
 import { initialPrice, type ShopMessage } from "./shop.ts";
+import { worldMap } from "./world-map.picture.ts";
 
 const priceCell = (price: number) => ({ text: `$${price}`, tone: hueOf(price - initialPrice + 2) });
 export const priceOf = ({ data }: TraceEvent): number => (data as readonly number[])[0]!;
@@ -64,17 +65,17 @@ const waitingView = (snapshot: Snapshot): readonly StateView[] => {
   return rows.length === 0 ? [] : [{ kind: "bars", title: "Time spent waiting for an answer", rows }];
 };
 
-/** Colours a server's lane while it works, and differently while a further question waits. */
-export const queueRole = (lane: number, snapshot: Snapshot): Cell | null => {
-  const { length } = queueOf(lane, snapshot);
-  return length === 0 ? null : { text: `${length} to do`, tone: length > 1 ? "amber" : "teal" };
-};
+/** The customers in a server's queue. */
+export const queueStrip = (node: number, snapshot: Snapshot): readonly Cell[] | undefined =>
+  isServer(node, snapshot)
+    ? queueOf(node, snapshot).map(({ client }) => ({ text: snapshot.names[client]!, tone: "blue" }))
+    : undefined;
 
 /** Draws each server's queue, and how long the clients wait. */
 export const queueViews = (snapshot: Snapshot): readonly StateView[] => {
   const rows = snapshot.names.flatMap((name, node) => {
-    const items = queueOf(node, snapshot).map(({ client }): Cell => ({ text: snapshot.names[client]!, tone: "blue" }));
-    return isServer(node, snapshot) ? { name, items } : [];
+    const items = queueStrip(node, snapshot);
+    return items === undefined ? [] : { name, items };
   });
   return [{ kind: "lists", title: "Questions in the queue", rows }, ...waitingView(snapshot)];
 };
@@ -91,9 +92,11 @@ const eventLabel = (event: TraceEvent, before: readonly TraceEvent[]): EventLabe
   return name === "raised" ? { text: "is done", detail, tone: "good" } : { text: `sees ${text}`, detail, tone };
 };
 
+const characterOf = (lane: string) => (lane.startsWith("server") ? "server" : "phone");
+
 /** Draws the shop's messages, the price that each computer knows, and how long the clients wait. */
 export const shopPicture: Picture = {
-  legend: "Each vertical line is a computer, and each arrow a message.",
+  place: (lane) => ({ as: characterOf(lane) }),
   message: ({ data }) => {
     const { kind, price } = data as ShopMessage;
     if (kind === "ask") return { text: "price?", tone: "blue" };
@@ -121,9 +124,18 @@ export const shopPicture: Picture = {
 /** The first two lanes are in Frankfurt, and the others in Sydney. */
 export const cityOf = (lane: number): string => (lane < 2 ? "Frankfurt" : "Sydney");
 
-/** Like `shopPicture`, with each computer's city under its name. */
+const onMap: { readonly [lane: string]: readonly [number, number] } = {
+  Ann: [0, 0],
+  "server 1": [0.37, 0],
+  "server 2": [0.63, 1],
+  Bob: [1, 1],
+};
+
+/** Like `shopPicture`, with each computer in its city. */
 export const worldPicture: Picture = {
   ...shopPicture,
   legend: "A message takes 10 ms within a city, and at least 83 ms between the two.",
+  map: worldMap,
+  place: (lane) => ({ as: characterOf(lane), at: onMap[lane]!, area: cityOf(Object.keys(onMap).indexOf(lane)) }),
   role: (lane) => ({ text: cityOf(lane) }),
 };

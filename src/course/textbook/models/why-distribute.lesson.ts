@@ -3,6 +3,7 @@ import {
   alsoChecking,
   arrives,
   at,
+  byStudent,
   calls,
   crashes,
   fires,
@@ -11,7 +12,7 @@ import {
   type Move,
   type Picture,
 } from "../../../tools/lesson-engine/index.ts";
-import { queueRole, queueViews, shopPicture, worldPicture } from "./shop.picture.ts";
+import { faceOf, queueStrip, queueViews, shopPicture, worldPicture } from "./shop.picture.ts";
 import { answersQuickly, budgetMs, shopScenario } from "./shop.setup.ts";
 import { workMs } from "./shop.ts";
 import { farMs, isAnswered, isFresh, nearMs, whyDistributePlayground } from "./why-distribute.playground.ts";
@@ -28,9 +29,15 @@ const asking = (startMs: number, client: string, server: string, wayMs: number):
   at(startMs + 2 * wayMs + workMs, arrives(server, client)),
 ];
 const annAsks = asking(10, "Ann", first, nearMs);
-const asksInVain = [crashes(first), at(10, asks("Ann")), at(20, arrives("Ann", first))];
-const bothAsk = [at(10, asks("Ann"), asks("Bob")), at(20, allArrive())];
-const annRaises = [at(10, calls("Ann", "raise", 11)), at(20, arrives("Ann", first))];
+const asksInVain = [at(10, asks("Ann")), at(20, arrives("Ann", first))];
+const bothAsk = (text: string): readonly Move[] => [
+  byStudent(at(10, asks("Ann"), asks("Bob")), { text, button: "Ask for the price", hint: "Let both phones ask." }),
+  at(20, allArrive()),
+];
+const annRaises = [at(10, calls("Ann", "raise", 11)), at(20, arrives("Ann", first))] as const;
+
+const ring = { face: faceOf, clients: ["Ann", "Bob"] };
+const withQueues = { ...ring, strip: queueStrip };
 
 const isFast = {
   id: "FAST",
@@ -45,48 +52,91 @@ const timed = { scenario: alsoChecking(shopScenario, answersQuickly), property: 
 const toScale = (picture: Picture, msPerRow: number): Picture => ({
   ...picture,
   msPerRow,
-  legend: "Time is to scale: the longer a message travels, the more its arrow drops.",
+  legend: "Time is to scale: a longer journey takes longer.",
 });
 
 const oneServer: readonly LessonRun[] = [
   {
+    picture: worldPicture,
     steps: [
       {
         part: "watch",
         title: "Computers talk by sending messages",
         caption:
-          "Ann wants to know a price in an online shop. In the picture, each vertical line is a computer, and time runs downwards. A dot is an event: Ann [asks]. An arrow is a message: [price?] slopes down because travelling takes time.",
-        moves: annAsks.slice(0, 2),
+          "Ann wants to know a price in an online shop, but only the shop's server has it. She [asks], and her phone sends the message [price?]. The server can't look into her phone. It knows only what messages tell it.",
+        moves: [
+          byStudent(annAsks[0]!, {
+            text: "Touch Ann's phone, and ask for the price.",
+            button: "Ask for the price",
+            hint: "You will break things soon. First see the shop work.",
+          }),
+          annAsks[1]!,
+        ],
         handler: "receive",
       },
       {
         part: "watch",
         title: "Two computers are already a distributed system",
         caption:
-          "The server [looks it up] and replies, so Ann [sees $10]. Computers that work together only by messages form a distributed system. Pictures like this one are called space-time diagrams, and each in this course is drawn from running code.",
+          "The server [looks it up] and replies, so Ann [sees $10]. Computers that work together only by messages form a distributed system. It is loosely coupled: unlike the cores of a parallel computer, its parts share no memory and no clock, and each can fail alone.",
         moves: annAsks.slice(2),
         handler: "work",
         question: {
-          text: "The whole shop runs on this one server. What could go wrong?",
+          text: "The shop buys a server with 64 cores. Which problem does that ease?",
           options: [
-            { text: "It could crash", reply: "True, but that is only one of three problems." },
-            { text: "It could be too busy or too far away", reply: "True, but it could also crash." },
-            { text: "All of these", reply: "These are the three main reasons to use more computers.", isRight: true },
+            { text: "A power cut stops the shop", reply: "All cores of one computer stop together." },
+            { text: "Bob is far away", reply: "His messages still travel around the world." },
+            {
+              text: "Many customers ask at once",
+              reply: "Cores share the work, up to a limit. The other two problems need more computers.",
+              isRight: true,
+            },
           ],
         },
       },
     ],
   },
   {
-    action: "Break it: crash the server",
+    action: "Next: draw it over time",
+    picture: worldPicture,
+    ring: { ...ring, view: "diagram" },
+    steps: [
+      {
+        id: "diagram",
+        part: "watch",
+        title: "A space-time diagram shows a whole run at once",
+        caption:
+          "Here is the same run as a space-time diagram: each vertical line is a computer, and time runs downwards. A dot is an event: Ann [asks]. An arrow is a message: [price?] slopes down because travelling takes time. The answer comes back later still, and Ann [sees $10]. Every picture in this course is drawn from running code, and the switch below changes between the two kinds.",
+        moves: annAsks,
+        handler: "work",
+      },
+    ],
+  },
+  {
+    action: "Break it: stop the shop",
     condition: "one server",
+    picture: worldPicture,
     steps: [
       {
         part: "break",
         title: "One crash takes the whole shop down",
         caption:
-          "The server [crashes], so Ann's question goes nowhere, and she [times out]. The server is a single point of failure. The share of time in which a service works is its availability, and every crash or update of this server lowers it.",
-        moves: [...asksInVain, fires("Ann", "timeout"), arrives("Ann", first)],
+          "Computers fail, from a power cut or a bad update. The server [crashes]. Ann's [lost price?] goes nowhere, and she [times out]. The server is a single point of failure. The share of time in which a service works is its availability, and every crash or update of this server lowers it.",
+        moves: [
+          byStudent(crashes(first), {
+            text: "Stop the shop for every customer, with a single crash.",
+            hint: "Which computer does every customer need?",
+            replies: {
+              "crash Ann": "Ann could not shop, but Bob still could.",
+              "crash Bob": "Bob could not shop, but Ann still could.",
+              "cut off server 1":
+                "To its customers, that would look just like a crash. Later lessons come back to this. Now crash it.",
+            },
+          }),
+          ...asksInVain,
+          fires("Ann", "timeout"),
+          arrives("Ann", first),
+        ],
         handler: "failover",
         verdict: "pending",
         story: "Ann is still waiting, and no server is left to answer.",
@@ -100,17 +150,17 @@ const oneServer: readonly LessonRun[] = [
     picture: {
       ...toScale(shopPicture, 20),
       views: queueViews,
-      role: queueRole,
-      legend: "Time is to scale. The server's line is orange while Bob waits behind Ann.",
+      legend: "Bob is in Frankfurt today. The boxes at the server are its queue.",
     },
+    ring: withQueues,
     steps: [
       {
         part: "break",
         title: "One server can do only so much work",
         caption:
-          "Customers expect an answer within 100 ms. But the server needs 60 ms for each [price?], so Bob waits in a queue behind Ann. Of a thousand customers, the last would wait a minute. Handling more load by adding resources is called scalability.",
+          "Customers expect an answer within 100 ms. Each [price?] goes into the server's queue. It needs 60 ms for each, so one customer after the other [sees $10], and Bob has to wait. Of a thousand customers, the last would wait a minute. Handling more load by adding resources is called scalability.",
         moves: [
-          ...bothAsk,
+          ...bothAsk("Overload the server: let Ann and Bob ask at the same moment."),
           at(80, works(first)),
           at(90, arrives(first, "Ann")),
           at(140, works(first)),
@@ -131,9 +181,16 @@ const oneServer: readonly LessonRun[] = [
         part: "why",
         title: "One server can't be near everyone",
         caption:
-          "Ann is near the server, so her arrows are almost flat. Bob [asks] from Sydney, 16,500 km away. Even light needs 83 ms through a fibre of that length, so he waits 226 ms. This delay is called latency. No faster computer can shorten it.",
+          "Each customer [asks] at the same moment: Ann in Frankfurt, and Bob in Sydney, 16,500 km away. Even light needs 83 ms through a fibre of that length, so Bob [sees $10] only after 226 ms. This delay is called latency.",
         moves: [at(10, asks("Ann"), asks("Bob")), ...annAsks.slice(1), ...asking(10, "Bob", first, farMs).slice(1)],
         handler: "work",
+        question: {
+          text: "A faster server needs 6 ms instead of 60. How long does Bob wait then?",
+          options: [
+            { text: "23 ms", reply: "Only the server's share of the time shrinks." },
+            { text: "172 ms", reply: "The way there and back still takes 166 ms.", isRight: true },
+          ],
+        },
         verdict: "violated",
       },
     ],
@@ -145,14 +202,16 @@ const twoServers: readonly LessonRun[] = [
     action: "Fix it: add a server in Sydney",
     parameters: { servers: 2 },
     picture: { ...toScale(worldPicture, 20), views: queueViews },
+    ring: withQueues,
     ...timed,
     steps: [
       {
         part: "fix",
         title: "A second server shares the work, and is closer",
         caption:
-          "Server 2 stands in Sydney, and has a copy of the price. Such a copy is called a replica. Each customer [asks] the nearest server, and both servers work at the same time. That improves scalability and latency.",
-        moves: [...bothAsk, at(80, works(first), works(second)), at(90, allArrive())],
+          "Server 2 stands in Sydney, and has a copy of the price. Such a copy is called a replica. Each customer [asks] the nearest server. Both servers work at the same time, so each customer [sees $10] after 80 ms. That improves scalability and latency.",
+        moves: [...bothAsk("Let both ask at once again."), at(80, works(first), works(second)), at(90, allArrive())],
+        goal: "rush",
         handler: "work",
         verdict: "holds",
       },
@@ -167,8 +226,17 @@ const twoServers: readonly LessonRun[] = [
         part: "fix",
         title: "The shop now survives a crash",
         caption:
-          "Server 1 [crashes] again. Ann [times out], tries server 2, and [sees $10]. One part has failed, but the service as a whole has not. This is called fault tolerance, and it improves availability.",
-        moves: [...asksInVain, at(260, fires("Ann", "timeout")), ...asking(260, "Ann", second, farMs).slice(1)],
+          "Will the second server help in a crash too? Server 1 [crashes] again. Ann gets no answer, and [times out]. She tries server 2, and [sees $10]. One part has failed, but the service as a whole has not. This is called fault tolerance, and it improves availability.",
+        moves: [
+          byStudent(crashes(first), {
+            text: "Ann is about to ask. Crash the server that she will try first.",
+            hint: "Each customer prefers the nearest server.",
+            replies: { "crash server 2": "Ann would not even notice, since she asks in her own city first." },
+          }),
+          ...asksInVain,
+          at(260, fires("Ann", "timeout")),
+          ...asking(260, "Ann", second, farMs).slice(1),
+        ],
         handler: "failover",
         verdict: "holds",
         story: "Ann got the price, although a server is down.",
@@ -189,8 +257,16 @@ const theCost: readonly LessonRun[] = [
         part: "break",
         title: "A change needs time to reach every replica",
         caption:
-          "Ann owns the shop, and [raises the price] to $11. Server 1 confirms at once, so she [is done] after 20 ms. Meanwhile [copy $11] is still on its long way to Sydney, and today the network is slow.",
-        moves: [...annRaises, at(30, arrives(first, "Ann"))],
+          "Ann owns the shop, and now the price has two copies. She [raises the price] to $11. Server 1 confirms at once, so she [is done] after 20 ms. Meanwhile [copy $11] is still on its long way to Sydney, and today the network is slow.",
+        moves: [
+          byStudent(annRaises[0], {
+            text: "Raise the price, from Ann's phone.",
+            button: "Raise the price",
+            hint: "Nothing has to fail this time.",
+          }),
+          annRaises[1],
+          at(30, arrives(first, "Ann")),
+        ],
         handler: "receive",
         question: {
           text: "Bob now asks server 2. Which price does he see?",
@@ -204,8 +280,21 @@ const theCost: readonly LessonRun[] = [
         part: "why",
         title: "Replicas can disagree",
         caption:
-          "Bob [sees $10], although Ann's change was done before he asked. A single server would never do that. Each computer knows only what messages have told it, and messages can be late or lost. That makes distributed systems hard.",
-        moves: [...asking(40, "Bob", second, nearMs), at(130, arrives(first, second))],
+          "The copy is still on its way. Bob [sees $10], although Ann's change was done before he asked. A single server would never do that. Each computer knows only what messages have told it, and messages can be late or lost. That makes distributed systems hard.",
+        moves: [
+          byStudent(at(40, asks("Bob")), {
+            text: "Ann's change is done. Make Bob see the old price, without any crash or loss.",
+            button: "Ask for the price",
+            hint: "A slow message is enough. Who should act before it arrives?",
+            replies: {
+              deliver: "Then server 2 has $11, and it is too late.",
+              drop: "Server 2 would keep $10 forever. But you don't need a loss: be quicker than the copy.",
+            },
+          }),
+          ...asking(40, "Bob", second, nearMs).slice(1),
+          at(130, arrives(first, second)),
+        ],
+        goal: "old-price",
         handler: "work",
         verdict: "violated",
       },
@@ -215,16 +304,24 @@ const theCost: readonly LessonRun[] = [
     action: "Fix it: wait for the copy",
     parameters: { servers: 2, waits: true },
     picture: toScale(worldPicture, 32),
+    ring: { ...ring, view: "diagram" },
     property: isFresh,
     steps: [
       {
         part: "fix",
         title: "Every fix has a cost",
         caption:
-          "Now server 1 confirms only after server 2 has answered [copy $11] with [ok]. So Bob [sees $11]. But Ann waits 186 ms instead of 20, and if either server is down, she can't finish a change. This course is about such trade-offs.",
+          "Ann [raises the price] again, but now server 1 waits for server 2 to get [copy $11]. Only after its answer, Ann [is done]. So Bob [sees $11]. But Ann has waited 186 ms instead of 20, and if either server is down, she can't finish a change. This course is about such trade-offs.",
         moves: [
           ...annRaises,
-          at(20 + farMs, arrives(first, second)),
+          byStudent(at(20 + farMs, arrives(first, second)), {
+            text: "Ann is waiting. Let her change finish.",
+            hint: "What is server 1 waiting for?",
+            replies: {
+              drop: "Server 1 would wait for an answer that never comes, and so would Ann.",
+              "crash server 2": "Then no answer can come, and Ann waits forever.",
+            },
+          }),
           at(20 + 2 * farMs, arrives(second, first)),
           at(30 + 2 * farMs, arrives(first, "Ann")),
           ...asking(200, "Bob", second, nearMs),
@@ -254,6 +351,8 @@ export const whyDistributeLesson: Omit<Lesson, "number"> = {
     "performance",
     "fault tolerance",
     "high availability",
+    "distributed versus parallel",
+    "loosely coupled",
   ],
   terms: [
     "distributed system",
@@ -268,6 +367,7 @@ export const whyDistributeLesson: Omit<Lesson, "number"> = {
   scenario: shopScenario,
   property: isAnswered,
   picture: shopPicture,
+  ring,
   playground: whyDistributePlayground,
   handlers: {
     receive: { file, anchor: "deliver(s, io, from, m) {", handles: ({ kind }) => kind === "deliver" },

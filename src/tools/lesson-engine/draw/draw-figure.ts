@@ -96,14 +96,31 @@ export const progressOf = ({ sentRow, endRow }: Arrow, figure: Figure, { startRo
   return row >= toRow ? 1 : clamped((row - fromRow) / (toRow - fromRow));
 };
 
-/** A message on its way: the arrow grows, and its label rides with it up to the label's own place. */
-const drawMessage = (arrow: Arrow, scene: Scene, playhead: Playhead, palette: Palette): readonly [Shape?, Shape?] => {
-  const [segment, label] = [scene.segments.get(arrow.id)!, scene.labels.get(arrow.id)];
-  const [old, oldLabel] = [playhead.before?.segments.get(arrow.id), playhead.before?.labels.get(arrow.id)];
+/** Where a message is at the start of the step and now, and the share of this way that it has covered. */
+const wayOf = (arrow: Arrow, scene: Scene, playhead: Playhead) => {
+  const [segment, old] = [scene.segments.get(arrow.id)!, playhead.before?.segments.get(arrow.id)];
   const isOld = old === undefined ? arrow.endRow <= playhead.startRow : old.x2 === segment.x2 && old.y2 === segment.y2;
   const progress = isOld ? 1 : progressOf(arrow, scene.figure, playhead);
   const [fromX, fromY] = old === undefined ? [segment.x1, segment.y1] : [old.x2, old.y2];
   const [x2, y2] = along({ ...segment, x1: fromX, y1: fromY }, progress);
+  return { segment, old, progress, fromX, fromY, x2, y2 };
+};
+
+const topRowAt = ({ figure, topRow }: Scene, { row, startRow, before }: Playhead): number => {
+  const scrolled = row >= figure.rows - 1 ? 1 : eased(clamped((row - startRow) / scrollRows));
+  return before === undefined ? topRow : between(before.topRow, topRow, scrolled);
+};
+
+/** Where the drawing has the tip of a message. */
+export const tipOf = (arrow: Arrow, scene: Scene, playhead: Playhead): { readonly x: number; readonly y: number } => {
+  const [{ x2, y2 }, { headHeight, height, yOf }] = [wayOf(arrow, scene, playhead), scene.grid];
+  return { x: x2, y: Math.max(headHeight, Math.min(height, y2 + headHeight - yOf(topRowAt(scene, playhead) - 0.5))) };
+};
+
+/** A message on its way: the arrow grows, and its label rides with it up to the label's own place. */
+const drawMessage = (arrow: Arrow, scene: Scene, playhead: Playhead, palette: Palette): readonly [Shape?, Shape?] => {
+  const [label, oldLabel] = [scene.labels.get(arrow.id), playhead.before?.labels.get(arrow.id)];
+  const { segment, old, progress, fromX, fromY, x2, y2 } = wayOf(arrow, scene, playhead);
   if (lengthOf({ ...segment, x2, y2 }) < 1) return [];
   const fate = progress === 1 || arrow.fate === "in transit" ? arrow.fate : old ? "in transit" : "delivered";
   const line = drawArrow({ ...arrow, fate }, { ...segment, x2, y2 }, palette);
@@ -175,11 +192,10 @@ export const drawFigure = (
 ): Drawing => {
   const { grid } = scene;
   const playhead = given ?? { startRow: Number.POSITIVE_INFINITY, row: Number.POSITIVE_INFINITY };
-  const { row, startRow, before } = playhead;
+  const { row } = playhead;
   const { width, height, headHeight, fontSize } = grid;
   const figure = backgroundAt(scene.figure, row);
-  const scrolled = row >= figure.rows - 1 ? 1 : eased(clamped((row - startRow) / scrollRows));
-  const topRow = before === undefined ? scene.topRow : between(before.topRow, scene.topRow, scrolled);
+  const topRow = topRowAt(scene, playhead);
   const messages = figure.arrows
     .filter(({ endRow }) => endRow >= topRow - 0.5)
     .toSorted((one, other) => Number(one.isCurrent) - Number(other.isCurrent))

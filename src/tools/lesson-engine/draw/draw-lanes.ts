@@ -1,7 +1,8 @@
 /* The background of a figure: lanes with their names and roles, partitions and times. */
 
 import { type Shape, shape } from "../../trace/svg/markup.ts";
-import type { Band, Cut, Figure } from "../frame.ts";
+import { type Band, type Cut, type Figure, laneId } from "../frame.ts";
+import { drawCharacter } from "./draw-character.ts";
 import type { Grid } from "./grid.ts";
 import type { Palette } from "./palette.ts";
 import { type Box, rectangle, sizeToFit, text, widthOf } from "./shapes.ts";
@@ -21,13 +22,31 @@ const drawBand = (band: Band, grid: Grid, topRow: number, palette: Palette): rea
   return [shape("line", { ...line, stroke: palette[band.tone], "stroke-width": 14, "stroke-opacity": 0.28 })];
 };
 
-/** The names and present roles of the lanes. */
-export const drawHeads = ({ lanes, bands }: Figure, grid: Grid, palette: Palette): readonly Shape[] =>
+const drawCharacters = (
+  { scenery, bands }: Figure,
+  { xOf, characterHeight }: Grid,
+  palette: Palette,
+): readonly Shape[] =>
+  scenery.places.flatMap(({ as }, lane) => {
+    if (as === undefined) return [];
+    const { isDown, tone } = bands.find((one) => one.lane === lane && one.toRow === undefined) ?? {};
+    const look = {
+      as,
+      mood: isDown ? "crashed" : "glad",
+      colour: palette[tone ?? "plain"],
+      isSolid: !!tone,
+      lines: [],
+    } as const;
+    const shapes = drawCharacter(look, xOf(lane), characterHeight / 2 + 1, characterHeight * 0.4, palette);
+    return shape("g", { "data-id": laneId(lane) }, ...shapes);
+  });
+
+const drawNames = ({ lanes, bands }: Figure, grid: Grid, palette: Palette): readonly Shape[] =>
   lanes.flatMap((title, lane) => {
     const { fontSize, linesOf, headHeight } = grid;
     const band = bands.find((one) => one.lane === lane && one.toRow === undefined);
     const [name, role] = [linesOf(title, fontSize + 1), band === undefined ? [] : linesOf(band.text, fontSize - 1)];
-    const top = grid.hasRoles ? 2 : headHeight - 3 - name.length * (fontSize + 3);
+    const top = grid.hasRoles ? grid.characterHeight + 2 : headHeight - 3 - name.length * (fontSize + 3);
     return [
       ...name.map((line) => ({ line, size: fontSize + 1, fill: palette.text })),
       ...role.map((line) => ({ line, size: fontSize - 1, fill: palette[band?.tone ?? "plain"] })),
@@ -39,6 +58,12 @@ export const drawHeads = ({ lanes, bands }: Figure, grid: Grid, palette: Palette
       }),
     );
   });
+
+/** The characters, names and present roles of the lanes. */
+export const drawHeads = (figure: Figure, grid: Grid, palette: Palette): readonly Shape[] => [
+  ...drawCharacters(figure, grid, palette),
+  ...drawNames(figure, grid, palette),
+];
 
 const wallWord = "partition";
 

@@ -82,6 +82,7 @@ it("a slide with each kind of view and of mark has this geometry", async () => {
     return { id: fate, text: fate, tone: "blue", fate, from: at % 2, to: 1 - (at % 2), sentRow: at, endRow: at + 1 };
   });
   const figure = {
+    scenery: { places: [{ as: "phone" }, {}], map: [] },
     ...{ lanes: ["p", "q"], rows: 5, firstRow: 0, arrows, summaries: [], times: [{ row: 1, text: "1 ms" }] },
     ...{
       points: [{ ...b, id: "b", lane: 1, row: 4, isAtFault: true }],

@@ -18,6 +18,8 @@ export interface Grid extends Room {
   /** The width of the column of times. */
   readonly left: number;
   readonly headHeight: number;
+  /** The part of the head that the characters take; 0 if no lane has one. */
+  readonly characterHeight: number;
   readonly fontSize: number;
   readonly lanePitch: number;
   readonly rowPitch: number;
@@ -44,7 +46,7 @@ const neededRowOf = ({ arrows, firstRow, rows }: Figure): number =>
 
 /** @param rows How many rows must be in view. Default: what the figures need. */
 export const gridOf = (figures: readonly Figure[], { width, height }: Room, rows?: number): Grid => {
-  const { lanes } = figures[0]!;
+  const { lanes, scenery } = figures[0]!;
   const isNarrow = width < narrowWidth;
   const fontSize = isNarrow ? 11 : 14;
   const left = Math.max(0, ...figures.flatMap(({ times }) => times.map(({ text }) => widthOf(text, fontSize - 1) + 6)));
@@ -54,7 +56,9 @@ export const gridOf = (figures: readonly Figure[], { width, height }: Room, rows
   const headLines = figures.flatMap(({ bands }) =>
     bands.map(({ lane, text }) => nameLines[lane]! + linesOf(text, fontSize - 1).length),
   );
-  const headHeight = Math.max(2, ...nameLines, ...headLines) * (fontSize + 3) + 6;
+  const characterHeight = scenery.places.some((place) => place.as !== undefined) ? fontSize * (isNarrow ? 2.6 : 3) : 0;
+  const headHeight =
+    characterHeight + Math.max(characterHeight > 0 ? 1 : 2, ...nameLines, ...headLines) * (fontSize + 3) + 6;
   const hasStamps = figures.some(({ points }) => points.some(({ stamp }) => stamp !== undefined));
   const pitchMin = fontSize * (isNarrow || hasStamps ? 3 : 2.4);
   const needed = rows ?? Math.max(...figures.map((figure) => figure.rows - neededRowOf(figure))) + 0.3;
@@ -68,6 +72,7 @@ export const gridOf = (figures: readonly Figure[], { width, height }: Room, rows
     hasRoles: headLines.length > 0 || rows !== undefined,
     left,
     headHeight,
+    characterHeight,
     fontSize,
     lanePitch,
     rowPitch,

@@ -2,6 +2,7 @@ import { equal, type TraceEvent } from "../../../model/index.ts";
 import { microseconds, type Snapshot } from "../../simulator/index.ts";
 import type { Arrow, Band, Cut, Figure, Point } from "../frame.ts";
 import { type LaneLabel, processOf, roleOf } from "../label-events.ts";
+import { sceneryOf } from "../place.ts";
 import type { Clip, Flight, Line } from "./clip.ts";
 import type { LiveRun } from "./live-run.ts";
 import type { LiveFlight } from "./traffic.ts";
@@ -29,6 +30,7 @@ export class Chronicle {
   readonly #rows = new Map<LiveFlight, { sent: number; end?: number }>();
   readonly #bands: Open<Band>[] = [];
   readonly #cuts: Open<Cut>[] = [];
+  #timerUsMax = 1;
 
   constructor(run: LiveRun) {
     this.#run = run;
@@ -57,9 +59,12 @@ export class Chronicle {
     this.lines.push({ kind: "action", atUs: this.#run.agenda.now, text });
   }
 
-  /** Notes the roles and the partition after an instant. */
+  /** Notes the roles, the partition and the timeouts after an instant. */
   close(snapshot: Snapshot): void {
     const { arena, cutOff } = this.#run;
+    const drawn = (arena.run.timers ?? []).flatMap(({ name, isManual }) => (isManual ? [] : name));
+    for (const { name, setAtMs, dueAtMs } of drawn.length === 0 ? [] : snapshot.timers)
+      if (drawn.includes(name)) this.#timerUsMax = Math.max(this.#timerUsMax, (dueAtMs - setAtMs) * microseconds);
     const isCut = (lane: number): boolean => cutOff.includes(processOf(arena.picture, lane));
     const rowOfChange = (): number => (this.#run.agenda.now === 0 ? -1 : this.#row());
     for (const lane of arena.board.lanes.keys()) {
@@ -77,7 +82,7 @@ export class Chronicle {
   }
 
   /** What a clip from this time on shows of the run. */
-  since(fromUs: number): Pick<Clip, "flights" | "links" | "lines" | "figure" | "moments" | "lastRow"> {
+  since(fromUs: number): Pick<Clip, "flights" | "links" | "lines" | "figure" | "moments" | "lastRow" | "timerUsMax"> {
     const { arena, traffic, snapshot, agenda } = this.#run;
     const firstRow = (this.moments.findLast(({ atUs }) => atUs <= fromUs)?.row ?? 0) - pastRows;
     const moments = this.moments.filter(({ row }) => row >= firstRow);
@@ -88,6 +93,7 @@ export class Chronicle {
     const { time } = arena.picture;
     const figure: Figure = {
       lanes: arena.board.lanes,
+      scenery: sceneryOf(arena.picture, arena.board.lanes),
       rows: Math.max(lastRow, ...arrows.map(({ endRow }) => endRow)) + 1,
       firstRow: Math.max(0, firstRow),
       arrows,
@@ -119,6 +125,7 @@ export class Chronicle {
       moments,
       links: [...links],
       lastRow,
+      timerUsMax: this.#timerUsMax,
       flights: flights.map(plain),
       lines: this.lines.slice(Math.max(0, firstLine)),
     };

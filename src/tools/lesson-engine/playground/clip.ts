@@ -119,6 +119,8 @@ export interface Clip {
   readonly fromUs: number;
   readonly untilUs: number;
   readonly beats: readonly Beat[];
+  /** The longest timeout that a lane has shown so far. */
+  readonly timerUsMax: number;
   readonly flights: readonly Flight[];
   /** The pairs of lanes between which a message has travelled, as "1 3". */
   readonly links: readonly string[];

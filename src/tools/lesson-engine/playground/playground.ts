@@ -121,10 +121,10 @@ export interface PlaygroundRun {
   readonly msPerSecond?: number;
   /** The share of its range from which a random timeout is drawn, from 0 to 1. Default: 1. */
   readonly timeoutSpread?: number;
-  /** What stands in the circle of a lane in the ring. */
+  /** What stands on the character of a lane in the ring. */
   face?(lane: number, snapshot: Snapshot): Cell | null;
   /** A row of small boxes at a lane of the ring, such as its log. Each has up to three characters, and a long row shows only its end. */
-  strip?(lane: number, snapshot: Snapshot): readonly (Cell & { readonly isFilled?: boolean })[];
+  strip?(lane: number, snapshot: Snapshot): readonly (Cell & { readonly isFilled?: boolean })[] | undefined;
   /** What the menu of a message says about it. It is asked right after the message was sent. */
   details?(send: TraceEvent, snapshot: Snapshot): string;
   /** The lanes that the ring draws as clients, not as servers. */

@@ -19,7 +19,7 @@ const types = {
 
 /** The page loads its own modules only. */
 const pagePolicy =
-  "default-src 'none'; script-src 'self'; worker-src 'self'; style-src 'self' 'unsafe-inline'; connect-src 'self'; img-src data: blob:; frame-ancestors 'none'";
+  "default-src 'none'; script-src 'self'; worker-src 'self'; style-src 'self' 'unsafe-inline'; connect-src 'self'; img-src data: blob:; font-src data:; frame-ancestors 'none'";
 
 /**
  * The content security policy of the worker, which is the policy sent with its script. The worker may run code from a

@@ -32,8 +32,17 @@ const changedViewLines = (views: readonly StateView[], before: readonly StateVie
   return viewLines(views).filter((view) => !shown.includes(view));
 };
 
-const frameLines = ({ figure, views, question, drill, play, verdict }: Frame, before?: Frame): readonly string[] => [
+const frameLines = (
+  { figure, views, question, drill, play, verdict, tasks }: Frame,
+  before?: Frame,
+): readonly string[] => [
   figureWords(figure),
+  ...tasks.map(({ text, targets }) => {
+    const right = targets.flatMap(({ name, acts }) =>
+      acts.flatMap((act) => (act.answer ? [] : `${act.text}: ${name}`)),
+    );
+    return `Move: ${text} ${right.join("; ")}`;
+  }),
   ...figure.points.flatMap(({ text, detail, isCurrent }) => (isCurrent && detail ? `${text}: ${detail}` : [])),
   ...changedViewLines(views, before?.views),
   question ? `Question: ${question.text} Answer: ${question.options.find(({ isRight }) => isRight)!.text}` : "",

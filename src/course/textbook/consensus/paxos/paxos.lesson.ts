@@ -1,5 +1,6 @@
 import {
   arrives,
+  byStudent,
   calls,
   fires,
   type Handler,
@@ -11,6 +12,8 @@ import {
   summary,
   together,
 } from "../../../../tools/lesson-engine/index.ts";
+import type { StateView } from "../../../../tools/simulator/index.ts";
+import { withTask } from "../../with-task.lesson.ts";
 import { paxosPicture } from "./paxos.picture.ts";
 import { paxosPlayground } from "./paxos.playground.ts";
 import { paxosScenario } from "./paxos.scenario.ts";
@@ -79,7 +82,12 @@ const oneValue: readonly LessonStep[] = [
     title: "Phase 1: ask before you propose",
     caption:
       "A [wants cat], but another value may have won already, so it asks first. It numbers this attempt as ballot 1, and sends [prepare(1)]. Each acceptor answers [promise(1)]: “I will refuse all lower ballots.”",
-    moves: prepareA,
+    moves: withTask(prepareA, 1, {
+      text: "You are proposer A. Start a ballot.",
+      at: A,
+      button: "Start ballot 1",
+      hint: "Nothing is chosen unless a proposer starts.",
+    }),
     handler: "prepare",
   },
   {
@@ -94,16 +102,28 @@ const oneValue: readonly LessonStep[] = [
     part: "watch",
     title: "Phase 2: a majority accepts, and the value is chosen",
     caption:
-      "Acceptors 1 and 2 write “cat in 1” to disk. A value that a majority accepts in one ballot is chosen, so the [lost accept(1, cat)] does no harm. A is also a learner: it counts two [accepted(1)], and [decides cat].",
-    moves: acceptA,
+      "A has sent its request to all three acceptors. Acceptors 1 and 2 get [accept(1, cat)], and write “cat in 1” to disk. A value that a majority accepts in one ballot is chosen, so the [lost accept(1, cat)] does no harm. A is also a learner: it counts two [accepted(1)], and [decides cat].",
+    moves: withTask(acceptA, 0, {
+      text: "Does Paxos need every acceptor? Lose the request to acceptor 3.",
+      hint: "Touch the message that travels to acceptor 3.",
+      replies: { "crash acceptor 3": "Paxos would survive that too. Here, only lose its message." },
+    }),
+    goal: "one-down",
     handler: "accept",
   },
   {
     part: "watch",
     title: "A second proposer asks a different majority",
     caption:
-      "B has not heard of cat, and [wants dog]. Its [prepare(2)] reaches acceptors 2 and 3. Acceptor 3 has nothing to report: [promise(2)]. Acceptor 2 reports its vote: [promise(2, cat in 1)].",
-    moves: prepareB,
+      "B has not heard of cat, and [wants dog]. It sends [prepare(2)] to all acceptors. After the [lost prepare(2)], only acceptors 2 and 3 can answer. Acceptor 3 has nothing to report: [promise(2)]. Acceptor 2 reports its vote: [promise(2, cat in 1)].",
+    moves: withTask(prepareB, 2, {
+      text: "Try to hide cat from B: lose its question to acceptor 1.",
+      hint: "B must still hear from two acceptors, or it can't go on.",
+      replies: {
+        "drop to acceptor 2": "Then B would hear of cat from acceptor 1 instead. Try it the other way round.",
+        "drop to acceptor 3": "Acceptor 3 is the only one that has not heard of cat.",
+      },
+    }),
     handler: "prepare",
     question: {
       text: "When the two promises arrive, which value must B propose?",
@@ -147,8 +167,16 @@ const twoValues: readonly LessonStep[] = [
     part: "watch",
     title: "A promise shuts out lower ballots",
     caption:
-      "Now A's slow [accept(1, cat)] reaches acceptor 2. Accepting it would give cat a majority too. But acceptor 2 keeps its promise to ballot 2: [refuse(1, promised 2)].",
-    moves: [asks(A, "accept", 2), replies(A, { kind: "refuse" }, 2)],
+      "One of A's requests is still on its way. Now this slow [accept(1, cat)] reaches acceptor 2. Accepting it would give cat a majority too. But acceptor 2 keeps its promise to ballot 2: [refuse(1, promised 2)].",
+    moves: [
+      byStudent(asks(A, "accept", 2), {
+        text: "Dog is chosen. Try to give cat a majority too.",
+        hint: "Cat has one vote, and one of A's requests is still on its way.",
+        replies: { drop: "That is cat's last chance for a second vote in ballot 1." },
+      }),
+      replies(A, { kind: "refuse" }, 2),
+    ],
+    goal: "broken-promise",
     handler: "accept",
   },
   {
@@ -180,6 +208,7 @@ const twoValues: readonly LessonStep[] = [
     handler: "promise",
     verdict: "holds",
     story: "A and B have both decided dog, although acceptor 1 once accepted cat.",
+    goal: "overtake",
   },
 ];
 
@@ -192,11 +221,15 @@ const duel: readonly LessonStep[] = [
     part: "break",
     title: "A rival can cancel a ballot",
     caption:
-      "Paxos never chooses two values, but does it always choose one? In this new run, B's [prepare(2)] overtakes A's [accept(1, cat)]. The acceptors promise ballot 2, so A gets only [refuse(1, promised 2)].",
+      "Paxos never chooses two values, but does it always choose one? In this new run, A's requests to accept cat are on their way when B sends [prepare(2)]. It overtakes them, and each acceptor answers [promise(2)]. So A gets only [refuse(1, promised 2)].",
     moves: [
       summary("as before: A has promises for ballot 1", ...prepareA, promisesA),
       ...starts(B, "dog"),
-      asks(B, "prepare", ...all),
+      byStudent(asks(B, "prepare", ...all), {
+        text: "Keep every acceptor from accepting cat. Lose nothing, and crash nothing.",
+        hint: "You only choose what arrives first.",
+        replies: { "deliver from proposer A": "That acceptor would accept cat. What would make it refuse?" },
+      }),
       asks(A, "accept", ...all),
     ],
     handler: "accept",
@@ -209,7 +242,13 @@ const duel: readonly LessonStep[] = [
       "A retries, and its [prepare(3)] overtakes B's [accept(2, dog)]. Now B gets [refuse(2, promised 3)], and could retry with ballot 4. This is a livelock: no process has crashed, and no value is chosen. Paxos alone does not guarantee liveness.",
     moves: [
       summary("A is refused, and B gets its promises", replies(A, refuse, ...all), replies(B, promise, ...all)),
-      fires(A, "proposer.retry"),
+      byStudent(fires(A, "proposer.retry"), {
+        text: "Now B is about to win. Take revenge for A.",
+        at: A,
+        button: "Start ballot 3",
+        hint: "What B did to A, A can do to B.",
+        replies: { "deliver from proposer B": "That acceptor would accept dog." },
+      }),
       asks(A, "prepare", ...all),
       asks(B, "accept", ...all),
     ],
@@ -223,8 +262,17 @@ const duel: readonly LessonStep[] = [
     part: "fix",
     title: "The duel ends when one proposer waits",
     caption:
-      "B backs off: it waits for a random time before it retries. That gives A the time to finish both phases. Its [accept(3, cat)] meets no higher promise, and A [decides cat].",
-    moves: [replies(B, refuse, ...all), replies(A, promise, ...all), ...accepts(A, 3, "cat", ...all)],
+      "B gets [refuse(2, promised 3)], and backs off: it waits for a random time before it retries. That gives A the time to finish both phases. Its [accept(3, cat)] meets no higher promise, and A [decides cat].",
+    moves: [
+      byStudent(replies(B, refuse, ...all), {
+        text: "You are B, and are being refused. End the duel.",
+        at: B,
+        button: "Wait before retrying",
+        hint: "If B retries at once, it cancels ballot 3.",
+      }),
+      replies(A, promise, ...all),
+      ...accepts(A, 3, "cat", ...all),
+    ],
     handler: "accept",
   },
   {
@@ -240,6 +288,38 @@ const duel: readonly LessonStep[] = [
     story: "Only cat is chosen. A leader helps progress, but safety never depends on it.",
   },
 ];
+
+const rulesOf = (title: string, ...texts: readonly string[]): StateView => ({
+  kind: "lines",
+  title,
+  lines: texts.map((text) => ({ text })),
+});
+
+const rules = [
+  rulesOf(
+    "A proposer",
+    "1. Take a new ballot n. Send prepare(n).",
+    "2. With promises from a majority, send accept(n, v). v is the reported value of the highest ballot, or else your own.",
+  ),
+  rulesOf(
+    "An acceptor, with its disk",
+    "1. On prepare(n): unless you promised more than n, promise n, and report your last vote.",
+    "2. On accept(n, v): unless you promised more than n, vote for v in n.",
+  ),
+];
+
+const wholeBallot: LessonStep = {
+  id: "rules",
+  part: "fix",
+  title: "Each role has only two rules",
+  caption:
+    "Here is one undisturbed ballot, beside the rules. Phase 1 is [prepare(1)] and [promise(1)]: it learns the past, and shuts out lower ballots. Phase 2 is [accept(1, cat)] and [accepted(1)]: it chooses the value.",
+  moves: [...prepareA, promisesA, ...accepts(A, 1, "cat", ...all)],
+  handler: "accept",
+  property: { id: "OneChosen", name: "At most one value is chosen" },
+  verdict: "holds",
+  story: "Two round trips have chosen cat.",
+};
 
 const handler = (file: string, anchor: string, kind: string): Handler => ({
   file: `src/course/textbook/consensus/paxos/${file}.ts`,
@@ -304,8 +384,17 @@ export const paxosLesson: Omit<Lesson, "number"> = {
           part: "break",
           title: "B ignores what the promises report",
           caption:
-            "Back to the first run: cat is chosen, and B receives [promise(2, cat in 1)]. But now it sends [accept(2, dog)] anyway.",
-          moves: [...catIsChosen, ...prepareB, ...promisesB],
+            "Back to the first run, in which A [decides cat]. B asks, and acceptor 2 reports its vote: [promise(2, cat in 1)]. But now B sends [accept(2, dog)] anyway.",
+          moves: [
+            ...catIsChosen,
+            ...prepareB,
+            ...withTask(promisesB, 0, {
+              text: "You are B, and you want dog. Ignore the report.",
+              at: B,
+              button: "Propose dog anyway",
+              hint: "This time, the proposer itself breaks a rule.",
+            }),
+          ],
           handler: "promise",
           question: {
             text: "Acceptor 2 has accepted cat. Will it accept dog?",
@@ -324,7 +413,11 @@ export const paxosLesson: Omit<Lesson, "number"> = {
           title: "Two values are decided",
           caption:
             "Acceptors check only the ballot, so [accept(2, dog)] overwrites cat at acceptor 2. A [^decides cat], but B [decides dog]: agreement, the safety property of consensus, is broken. Only B could have prevented this, by following [^promise(2, cat in 1)].",
-          moves: accepts(B, 2, "dog", 3, 2),
+          moves: withTask(accepts(B, 2, "dog", 3, 2), 0, {
+            text: "Cat is chosen. Get dog chosen too.",
+            hint: "Dog needs the votes of a majority.",
+            replies: { drop: "Then only one acceptor could vote for dog, and that is no majority." },
+          }),
           handler: "accept",
           verdict: "violated",
         },
@@ -340,15 +433,26 @@ export const paxosLesson: Omit<Lesson, "number"> = {
             "After [promise(2, cat in 1)], B sends [accept(2, cat)] and [decides cat]. Every later proposer needs a majority too, so its highest report will be cat as well. This safety holds under any timing, and with any number of crashes.",
           moves: [
             summary("as before: cat is chosen, B prepares 2", ...catIsChosen, ...prepareB),
-            ...promisesB,
+            ...withTask(promisesB, 0, {
+              text: "You are B again. This time, follow the report.",
+              at: B,
+              button: "Propose cat",
+              hint: "It is B's turn.",
+            }),
             ...accepts(B, 2, "cat", 3, 2),
           ],
           handler: "promise",
           verdict: "holds",
           story: "A and B have both decided cat.",
+          goal: "forgetful",
         },
       ],
     },
     { action: "Break it again: let the proposers race", steps: duel },
+    {
+      action: "Next: all of Paxos on one card",
+      picture: { ...paxosPicture, role: paxosRole, views: () => rules },
+      steps: [wholeBallot],
+    },
   ],
 };

@@ -131,9 +131,14 @@ const quorums = (snapshot: Snapshot): readonly QuorumsView[] => {
   return sets.length === 0 ? [] : [{ kind: "quorums", title: "Majorities", members: acceptorNames, sets }];
 };
 
+export const paxosPlace: NonNullable<Picture["place"]> = (lane) => ({
+  as: acceptorNames.includes(lane) ? "disk" : "server",
+});
+
 /** Draws two proposers and three acceptors. */
 export const paxosPicture: Picture = {
   legend: "A owns the odd ballots, and B the even ones. “cat in 1” is the value cat, accepted in ballot 1.",
+  place: paxosPlace,
   message: paxosMessage,
   event: ({ kind, name, node = 0, data }) => {
     if (kind !== "call" && kind !== "answer") return null;

@@ -2,7 +2,7 @@ import type { Deed, Goal, Playground } from "../../../../tools/lesson-engine/ind
 import type { Snapshot } from "../../../../tools/simulator/index.ts";
 import { ballotsOf, chosenValues, voteOf } from "./paxos.picture.ts";
 import { paxosScenario } from "./paxos.scenario.ts";
-import { ballotRequests, ringRun, startsBallot, waitsForDecision } from "./ring.playground.ts";
+import { ballotRequests, decisionOf, ringRun, startsBallot, waitsForDecision } from "./ring.playground.ts";
 import { A, acceptorIds, B, withSeparateRoles } from "./separate-roles.setup.ts";
 
 const [first, second, third] = ["acceptor 1", "acceptor 2", "acceptor 3"];
@@ -89,6 +89,8 @@ const goals: readonly Goal[] = [
       const [chosen, other] = chosenValues(snapshot);
       if (chosen === undefined) return "First get one value chosen.";
       if (other !== undefined) return "";
+      if ([A, B].every((name) => decisionOf(snapshot.names.indexOf(name), snapshot) !== undefined))
+        return "Both proposers have decided, so neither starts another ballot. Undo or reset, and keep the choice from one of them.";
       const holders = acceptorIds.filter((node) => voteOf(node, snapshot) !== null).length;
       return holders > 1
         ? `The value ${chosen} is chosen, and ${holders} acceptors remember it. Touch one to crash it.`

@@ -19,6 +19,7 @@ import {
   type PaxosMessage,
   paxosMessage,
   paxosPicture,
+  paxosPlace,
   promiseOf,
   proposerTone,
   voteOf,
@@ -36,7 +37,7 @@ const ballotsShownMax = 5;
 
 const wishOf = (node: NodeId): string => (node === 0 ? "cat" : "dog");
 
-const decisionOf = (node: NodeId, { state }: Snapshot): string | undefined =>
+export const decisionOf = (node: NodeId, { state }: Snapshot): string | undefined =>
   state<{ readonly chosen: { readonly value: string } | null } | undefined>(node, "learner")?.chosen?.value;
 
 export const paxosRole = (node: NodeId, snapshot: Snapshot): Cell => {
@@ -109,6 +110,7 @@ const details = ({ data }: TraceEvent): string => {
 const picture: Picture = {
   legend:
     "An acceptor shows the value that it last accepted, and in which ballot. The dots in a proposer are the promises that it has collected.",
+  place: paxosPlace,
   message: paxosMessage,
   event: (event, ...context) => {
     const m = event.data as PaxosMessage;

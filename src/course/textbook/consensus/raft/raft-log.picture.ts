@@ -1,6 +1,6 @@
 import type { TraceEvent } from "../../../../model/index.ts";
 import type { EventLabel, MessageLabel, Picture } from "../../../../tools/lesson-engine/index.ts";
-import { hueOf } from "../../../../tools/simulator/index.ts";
+import { type Cell, hueOf, type Snapshot, type StateView } from "../../../../tools/simulator/index.ts";
 import { entryText, logsView, roleOf } from "./figure-2.views.ts";
 import type { Figure2Message } from "./figure-2-types.ts";
 
@@ -30,28 +30,48 @@ const newCommandOf = ({ node }: TraceEvent, after: readonly TraceEvent[]): strin
 
 const isCommit = ({ kind, name }: TraceEvent): boolean => kind === "indication" && name === "committed";
 
+const isCommand = ({ kind, name }: TraceEvent): boolean => kind === "call" || (kind === "timer" && name === "propose");
+
 /** Entries that a server commits at once share a label. */
 const eventLabel = (
   event: TraceEvent,
   before: readonly TraceEvent[],
   after: readonly TraceEvent[],
 ): EventLabel | null => {
-  if (event.kind === "call" || (event.kind === "timer" && event.name === "propose"))
-    return { text: `gets ${newCommandOf(event, after)}`, tone: "plain" };
+  if (isCommand(event)) return { text: `gets ${newCommandOf(event, after)}`, tone: "plain" };
   const isAlong = (other: TraceEvent): boolean => isCommit(other) && other.node === event.node && other.at === event.at;
   if (!isCommit(event) || after.some(isAlong)) return null;
   const commands = [...before.filter(isAlong), event].map(({ data }) => (data as readonly string[])[2]);
   return { text: `commits ${commands.join(" ")}`, tone: "good" };
 };
 
+/** A client gets its answer when the server that took its command commits it. */
+const clientsView = ({ events, names }: Snapshot): readonly StateView[] => {
+  const lines = events.flatMap((event, at): readonly Cell[] => {
+    if (!isCommand(event)) return [];
+    const command = newCommandOf(event, events.slice(at + 1));
+    const isDone = events.some(
+      (one) => isCommit(one) && one.node === event.node && (one.data as readonly string[])[2] === command,
+    );
+    return [
+      {
+        text: `${command}, sent to ${names[event.node!]}: ${isDone ? "done" : "no answer"}`,
+        tone: isDone ? "good" : "amber",
+      },
+    ];
+  });
+  return lines.length === 0 ? [] : [{ kind: "lines", title: "What the clients were told", lines }];
+};
+
 /** Draws the messages and logs of three servers of figure 2. */
 export const raftLogPicture: Picture = {
   legend:
     "“2:t1” is the entry at index 2, created in term 1. Each term has a colour, and committed entries are filled. A grey box stands for messages that are not drawn.",
+  place: () => ({ as: "server" }),
   message: (send) => messageLabel(send, false),
   event: eventLabel,
   role: roleOf,
-  views: (snapshot) => [logsView(snapshot)],
+  views: (snapshot) => [logsView(snapshot), ...clientsView(snapshot)],
 };
 
 /** Also shows the commit index that each append carries. */

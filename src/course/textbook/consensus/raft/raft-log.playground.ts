@@ -145,7 +145,7 @@ const realRaftCoach = (snapshot: Snapshot): string =>
     ? "A majority has x=1, but it is from an earlier term, so it is not committed yet. Send the leader a command."
     : "");
 
-const goals: readonly Goal[] = [
+const logGoals: readonly Goal[] = [
   {
     id: "majority",
     title: "Commit with three",
@@ -198,6 +198,9 @@ const goals: readonly Goal[] = [
       ],
     },
   },
+];
+
+const safetyGoals: readonly Goal[] = [
   {
     id: "outdated-leader",
     title: "An outdated leader",
@@ -289,11 +292,14 @@ export const raftLogPlayground: Playground = {
     picture: {
       legend:
         "“2:t1” is the entry at index 2 from term 1, and “ok 2” means “I have your log up to index 2”. The ring around a server is its election timer, and the boxes are the end of its log.",
+      place: () => ({ as: "server" }),
       message: clusterMessage,
       event: clusterEvent,
       role: clusterRole,
       views: (snapshot) => [logsView(snapshot), ...leaderView(snapshot)],
     },
   }),
-  goals,
+  goals: logGoals,
 };
+
+export const raftSafetyPlayground: Playground = { ...raftLogPlayground, goals: safetyGoals };

@@ -148,7 +148,7 @@ const stableLeaderTest: ExerciseTest<"protocol"> = plannedTest(
 export const raftExercise: Exercise<"protocol"> = defineExercise({
   name: "raft",
   title: "Raft: leader election and log replication",
-  lesson: "raft-log",
+  lesson: "raft-safety",
   model: { network: "fair-loss", nodes: "crash-recovery", timing: "eventually-synchronous" },
   roles: ["protocol"],
   starter,

@@ -1,0 +1,90 @@
+import type { JSX } from "preact";
+import type { Frame, PerformedLesson, Phrase } from "../../tools/lesson-engine/index.ts";
+import { termsIn, WithTerms } from "../course/with-terms.tsx";
+import { pagePalette } from "./drawing-view.tsx";
+import type { StepPlayer } from "./step-player.ts";
+
+interface CaptionProps {
+  readonly lesson: PerformedLesson;
+  readonly player: StepPlayer;
+}
+
+const termsOf = (phrases: readonly Phrase[], terms: readonly string[]): readonly string[] =>
+  phrases.flatMap(({ text, tone }) => (tone === undefined ? termsIn(text, terms) : []));
+
+/** The terms that each phrase is the first of its lesson to use. Only there is a term marked. */
+const newTerms = ({ frames, terms }: PerformedLesson, { id }: Frame, phrases: readonly Phrase[]) => {
+  const earlier = frames.slice(
+    0,
+    frames.findIndex((frame) => frame.id === id),
+  );
+  const used = new Set(
+    termsOf(
+      earlier.flatMap(({ caption }) => caption),
+      terms,
+    ),
+  );
+  return new Map(
+    phrases.map((phrase) => {
+      const unused = terms.filter((term) => !used.has(term));
+      for (const term of termsOf([phrase], terms)) used.add(term);
+      return [phrase, unused];
+    }),
+  );
+};
+
+/** Sentences that are still to come keep their room, and screen readers read them. */
+const Sentences = ({ lesson, player }: CaptionProps): JSX.Element => {
+  const { frame, cues, pointedAt } = player;
+  const [now, hasPlayed] = [player.at.value, player.hasPlayed.value];
+  const isWhole = player.isStill || frame.drill !== undefined;
+  const terms = newTerms(
+    lesson,
+    frame,
+    cues.flatMap(({ told, afterword }) => [...told, ...afterword]),
+  );
+  const point = (marks: Phrase["marks"]) => (): void => {
+    pointedAt.value = marks;
+  };
+  const draw = (phrase: Phrase, at: number): JSX.Element =>
+    phrase.tone === undefined ? (
+      <WithTerms key={at} text={phrase.text} terms={terms.get(phrase)!} />
+    ) : (
+      <mark
+        key={at}
+        style={{ color: pagePalette[phrase.tone] }}
+        onPointerEnter={point(phrase.marks)}
+        onPointerLeave={point(undefined)}
+      >
+        {phrase.text}
+      </mark>
+    );
+  const whenOf = (at: number, isDue: boolean): string =>
+    isWhole ? "whole" : at < now ? "past" : at === now && isDue ? "now" : "later";
+  return (
+    <>
+      {cues.flatMap(({ told, afterword }, at) => [
+        <span key={`${frame.id} ${at}`} data-when={whenOf(at, true)}>
+          {told.map(draw)}
+        </span>,
+        <span key={`${frame.id} ${at} after`} data-when={whenOf(at, hasPlayed)}>
+          {afterword.map(draw)}
+        </span>,
+      ])}
+    </>
+  );
+};
+
+export const Caption = (props: CaptionProps): JSX.Element => {
+  const { title, condition } = props.player.frame;
+  return (
+    <div class="caption" aria-live="polite">
+      <h2>
+        {title} {condition !== undefined && <span class="bug">{condition}</span>}
+      </h2>
+      <p>
+        <Sentences {...props} />
+      </p>
+    </div>
+  );
+};

@@ -1,0 +1,86 @@
+import type { JSX } from "preact";
+import { useMemo } from "preact/hooks";
+import { drawFigure, tipOf } from "../../tools/lesson-engine/draw/draw-figure.ts";
+import type { Room } from "../../tools/lesson-engine/draw/grid.ts";
+import { layOutScenes } from "../../tools/lesson-engine/draw/lay-out-scene.ts";
+import type { Box, Drawing } from "../../tools/lesson-engine/draw/shapes.ts";
+import { type Arrow, type Frame, laneId } from "../../tools/lesson-engine/frame.ts";
+import { figureWords } from "../../tools/lesson-engine/frame-words.ts";
+import type { Place } from "../playground/lay-out-ring.ts";
+import { discOf, drawStepRing, layOutRing } from "./draw-step-ring.ts";
+import { pagePalette, SvgOf, useWidth } from "./drawing-view.tsx";
+import type { WalkProps } from "./lesson-controls.tsx";
+import type { LessonWalk } from "./lesson-walk.ts";
+import { lightUp, namedBy } from "./light-up.ts";
+import type { StepPlayer } from "./step-player.ts";
+import { TaskSpots } from "./task-view.tsx";
+
+export interface StepProps extends WalkProps {
+  readonly player: StepPlayer;
+  readonly height: number;
+  readonly scale: number;
+}
+
+/** One of the two pictures of a step. Boxes are given by their middles. */
+interface Painter {
+  /** Without a row, it draws the still picture of the step's end. */
+  draw(row?: number): Drawing;
+  laneAt(lane: number): Box;
+  messageAt(arrow: Arrow, row: number): Place;
+}
+
+const messageSize = 34;
+
+const painterOf = (walk: LessonWalk, frame: Frame, isRing: boolean, room: Room): Painter => {
+  const [{ figures, at }, { startRow }] = [walk.figuresOfRun(frame), frame];
+  const faultsBefore = figures[at - 1]?.points.flatMap(({ id, isAtFault }) => (isAtFault ? id : [])) ?? [];
+  if (isRing) {
+    const scene = layOutRing(frame.figure, frame.ring!, startRow, room);
+    const size = 2 * scene.ring.radius + 20;
+    return {
+      draw: (row = Number.POSITIVE_INFINITY) => drawStepRing(scene, { startRow, row, faultsBefore }),
+      laneAt: (lane) => ({ ...scene.ring.places[lane]!, width: size, height: size }),
+      messageAt: (arrow, row) => discOf(arrow, scene, { startRow, row }),
+    };
+  }
+  const scenes = layOutScenes(figures, room);
+  const [scene, start] = [scenes[at]!, { startRow, before: scenes[at - 1], faultsBefore }];
+  const { xOf, headHeight, lanePitch } = scene.grid;
+  return {
+    draw: (row) => drawFigure(scene, pagePalette, row === undefined ? undefined : { ...start, row }),
+    laneAt: (lane) => ({
+      x: xOf(lane),
+      y: headHeight / 2,
+      width: Math.min(130, lanePitch - 2),
+      height: headHeight + 4,
+    }),
+    messageAt: (arrow, row) => tipOf(arrow, scene, { ...start, row }),
+  };
+};
+
+/** The diagram or the ring, as far as the step has played. */
+export const MovingFigure = ({ walk, player, height, scale }: StepProps): JSX.Element => {
+  const [element, width] = useWidth();
+  const [{ frame }, task] = [player, player.task.value];
+  const view = walk.viewOf(frame);
+  const painter = useMemo(
+    () => (width === 0 ? undefined : painterOf(walk, frame, view === "ring", { width: width / scale, height })),
+    [walk, frame, view, width, height, scale],
+  );
+  const drawing = painter?.draw(player.isOver.value ? undefined : player.row.value);
+  const boxOf = (id: string): Box => {
+    const arrow = frame.figure.arrows.find((one) => one.id === id);
+    if (arrow === undefined) return painter!.laneAt(frame.figure.lanes.findIndex((_, lane) => laneId(lane) === id));
+    return { ...painter!.messageAt(arrow, task!.row), width: messageSize, height: messageSize };
+  };
+  return (
+    <div class="stage">
+      <div ref={element} class="drawing" role="img" aria-label={figureWords(frame.figure)}>
+        {drawing !== undefined && <SvgOf key={view} drawing={lightUp(drawing, namedBy(player))} />}
+      </div>
+      {drawing !== undefined && task !== undefined && (
+        <TaskSpots key={`${frame.id} ${player.at.value}`} {...{ player, task, drawing, scale, boxOf }} />
+      )}
+    </div>
+  );
+};

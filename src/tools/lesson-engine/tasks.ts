@@ -1,0 +1,165 @@
+/* Turns the moves that a script leaves to the student into what they can touch in the picture, with its answers. */
+import { UsageError } from "../simulator/index.ts";
+import { checkShape } from "./check-shape.ts";
+import { type Arrow, type Figure, laneId, type ShownTask, type Target } from "./frame.ts";
+import { laneOf, processOf } from "./label-events.ts";
+import type { LaidOut, Moment } from "./lay-out-figure.ts";
+import type { Input, Move, Task } from "./moves.ts";
+import type { Picture } from "./picture.ts";
+import type { Verb } from "./playground/playground.ts";
+import { idOf } from "./select-messages.ts";
+
+const buttons = {
+  deliver: "Deliver now",
+  drop: "Drop",
+  "time out": "Time out now",
+  crash: "Crash",
+  restart: "Restart",
+  "cut off": "Cut off",
+  reconnect: "Reconnect",
+} as const satisfies { readonly [Name in Verb]?: string };
+
+type TaskVerb = keyof typeof buttons | "request";
+
+/** A verb with the id of a lane or a message. */
+type Act = readonly [verb: TaskVerb, id: string];
+
+/** The picture waits this many rows before an event, after the send of a lost message, or at this share of a way. */
+const [leadRows, flightRows, flightShare] = [0.4, 0.7, 0.4];
+
+const needsButton = (): never => {
+  throw new UsageError("the page has no button for this move of the student: give its task `at` and `button`");
+};
+
+const nodesCutOff = ({ snapshot: { events } }: Moment): readonly number[] => {
+  const last = events.findLast(({ kind, name }) => kind === "fault" && name?.startsWith("partition"));
+  return last?.name === "partition begin" ? (last.data as { readonly left: readonly number[] }).left : [];
+};
+
+const actsOfInput = (input: Input, moment: Moment, before: Moment, picture: Picture): readonly Act[] => {
+  const at = (process: string): string => laneId(laneOf(picture, idOf(process, moment.snapshot.names)));
+  switch (input.kind) {
+    case "call":
+      return moment.move!.task!.button === undefined ? needsButton() : [["request", at(input.process)]];
+    case "timer":
+      return [["time out", at(input.process)]];
+    case "crash":
+      return [["crash", at(input.process)]];
+    case "recover":
+      return [["restart", at(input.process)]];
+    case "partition":
+      return input.group.map((process) => ["cut off", at(process)]);
+    case "heal":
+      return nodesCutOff(before).map((node) => ["reconnect", laneId(laneOf(picture, node))]);
+    case "arrival":
+      return input.which === "copy"
+        ? needsButton()
+        : moment.ended.flatMap(({ id, fate }): readonly Act[] => (fate === "delivered" ? [["deliver", id]] : []));
+    default:
+      return needsButton();
+  }
+};
+
+/** What the student must do to make the move of a moment. */
+const actsOf = (move: Move, moment: Moment, before: Moment, picture: Picture, { lanes }: Figure): readonly Act[] => {
+  const { at, button } = move.task!;
+  if (at !== undefined) return button === undefined ? needsButton() : [["request", laneId(idOf(at, lanes, "lane"))]];
+  if (move.kind === "loss") return moment.ended.map(({ id }) => ["drop", id]);
+  return move.kind === "inputs" ? move.inputs.flatMap((one) => actsOfInput(one, moment, before, picture)) : [];
+};
+
+/** A lost message ends one row after its send, however late the script loses it. */
+const rowOf = ({ move, row, ended }: Moment, before: Moment, wanted: readonly Act[]): number => {
+  const sentRow = Math.max(...ended.map((arrow) => arrow.sentRow));
+  if (move!.kind === "loss") return sentRow + flightRows;
+  return Math.max(before.row, wanted[0]![0] === "deliver" ? sentRow + flightShare * (row - sentRow) : row - leadRows);
+};
+
+/** A lane or a message, with the verbs that its menu offers, and the names by which a reply can select it. */
+interface Candidate extends Pick<Target, "id" | "name"> {
+  readonly verbs: readonly TaskVerb[];
+  readonly lanes: readonly string[];
+}
+
+/** If the task is to fire a timer, each process that runs this timer offers it. */
+const laneCandidates = (before: Moment, move: Move, { lanes }: Figure, picture: Picture): readonly Candidate[] => {
+  const [{ snapshot }, inputs] = [before, move.kind === "inputs" && move.task!.at === undefined ? move.inputs : []];
+  const timers = snapshot.timers.filter(({ name }) => inputs.some((one) => one.kind === "timer" && one.timer === name));
+  const verbsOf = (node: number): readonly TaskVerb[] => {
+    if (node >= snapshot.names.length) return [];
+    if (!snapshot.isUp(node)) return ["restart"];
+    const partition = nodesCutOff(before).includes(node) ? "reconnect" : "cut off";
+    return [...(timers.some((one) => one.node === node) ? ["time out" as const] : []), "crash", partition];
+  };
+  return lanes.map((name, lane) => ({
+    id: laneId(lane),
+    name,
+    verbs: verbsOf(processOf(picture, lane)),
+    lanes: [name],
+  }));
+};
+
+const messageCandidate = ({ id, text, from, to }: Arrow, { lanes }: Figure): Candidate => ({
+  id,
+  name: `“${text}” from ${lanes[from]} to ${lanes[to]}`,
+  verbs: ["deliver", "drop"],
+  lanes: [`from ${lanes[from]}`, `to ${lanes[to]}`],
+});
+
+const repliesFor = (verb: TaskVerb, { lanes }: Candidate): readonly string[] => [
+  ...lanes.map((lane) => `${verb} ${lane}`),
+  verb,
+];
+
+const targetOf = (candidate: Candidate, wanted: readonly Act[], { hint, button, replies = {} }: Task): Target => {
+  const { id, name, verbs } = candidate;
+  const right = wanted.flatMap(([verb, target]) => (target === id ? verb : []));
+  const acts = [...new Set([...right.filter((verb) => !verbs.includes(verb)), ...verbs])].map((verb) => {
+    const reply = repliesFor(verb, candidate).find((key) => Object.hasOwn(replies, key));
+    const isRight = right.includes(verb);
+    const answer = isRight ? "" : reply === undefined ? `That would be another run. ${hint}` : replies[reply]!;
+    return { verb, text: verb === "request" ? button! : (isRight && button) || buttons[verb], answer };
+  });
+  return { id, name, acts };
+};
+
+const refuseUnusedReply = ({ replies = {} }: Task, candidates: readonly Candidate[], wanted: readonly Act[]): void => {
+  const isWrong = (verb: TaskVerb, id: string): boolean => !wanted.some((act) => act[0] === verb && act[1] === id);
+  const known = candidates.flatMap((one) =>
+    one.verbs.flatMap((verb) => (isWrong(verb, one.id) ? repliesFor(verb, one) : [])),
+  );
+  const unused = Object.keys(replies).find((key) => !known.includes(key));
+  if (unused !== undefined)
+    throw new UsageError(`the reply "${unused}" is for no wrong move. These are: ${[...new Set(known)].join(", ")}`);
+};
+
+const taskShape = { text: "string", hint: "string", at: "string?", button: "string?", replies: "object?" };
+
+const taskOf = (moment: Moment, before: Moment, figure: Figure, picture: Picture, startRow: number): ShownTask => {
+  const task = moment.move!.task!;
+  checkShape(task, taskShape, "the task of the student");
+  const wanted = actsOf(moment.move!, moment, before, picture, figure);
+  if (wanted.length === 0) throw new UsageError("the picture does not show the student's move: label its message");
+  const row = Math.min(figure.rows - 1, Math.max(startRow, rowOf(moment, before, wanted)));
+  const isInFlight = ({ id, sentRow, endRow, fate }: Arrow): boolean =>
+    wanted.some(([, target]) => target === id) ||
+    ((sentRow < row || sentRow <= startRow) && (fate === "in transit" || endRow > row));
+  const candidates = [
+    ...laneCandidates(before, moment.move!, figure, picture),
+    ...figure.arrows.filter(isInFlight).map((arrow) => messageCandidate(arrow, figure)),
+  ];
+  refuseUnusedReply(task, candidates, wanted);
+  return {
+    row,
+    text: task.text,
+    targets: candidates.map((one) => targetOf(one, wanted, task)).filter(({ acts }) => acts.length > 0),
+  };
+};
+
+/** The student's moves in a step, in the order of the picture. Throws `UsageError` if one can't be made there. */
+export const tasksOf = ({ figure, moments }: LaidOut, picture: Picture, startRow: number): readonly ShownTask[] =>
+  moments
+    .flatMap((moment, at) =>
+      at === 0 || moment.move?.task === undefined ? [] : taskOf(moment, moments[at - 1]!, figure, picture, startRow),
+    )
+    .toSorted((one, other) => one.row - other.row);
