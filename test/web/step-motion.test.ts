@@ -157,7 +157,7 @@ it("a sentence appears with its event and lights it up, the student can go back,
   expect([(await shownText(page)).join(""), await halos()]).toEqual([expect.stringMatching(/^Any two.*in 1\)\. $/), 1]);
   await click(page, "Continue");
   await page.getByRole("button", { name: "Play", exact: true }).waitFor();
-  expect([(await shownText(page)).join(""), await halos()]).toEqual([expect.stringMatching(/accept\(2, cat\)\. $/), 3]);
+  expect([(await shownText(page)).join(""), await halos()]).toEqual([expect.stringMatching(/accept\(2, cat\)\. $/), 2]);
   expect(await textsOf(page, ".label")).not.toContain("decides cat");
   await click(page, "Back");
   expect((await shownText(page)).join("")).not.toContain("gives up");
@@ -182,7 +182,7 @@ it.each(["Cluster", "Diagram"])("%s: a wrong move gets an answer, and the right 
 });
 
 it("the arcs of all timers have one scale", async () => {
-  const page = await open(stepUrl("raft-election/6"), { reducedMotion: "reduce" });
+  const page = await open(stepUrl("raft-election/5"), { reducedMotion: "reduce" });
   await page.locator("circle.timer").first().waitFor({ state: "attached" });
   const arcs = await page
     .locator("circle.timer")
