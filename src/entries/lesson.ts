@@ -5,7 +5,7 @@
 // A lesson and its parts.
 
 export type { Game, Handler, Lesson, LessonRun, LessonStep, Question } from "../tools/lesson-engine/lesson.ts";
-export type { EventLabel, MessageLabel, Picture } from "../tools/lesson-engine/picture.ts";
+export type { EventLabel, MessageLabel, Picture, Place } from "../tools/lesson-engine/picture.ts";
 export type { Playground } from "../tools/lesson-engine/playground/playground.ts";
 export type { LessonProperty, Verdict } from "../tools/lesson-engine/verdict.ts";
 
@@ -31,6 +31,7 @@ export {
   type Move,
   starts,
   summary,
+  type Task,
   together,
 } from "../tools/lesson-engine/moves.ts";
 

@@ -97,3 +97,12 @@ export const replayedHash = async (page: Page): Promise<string> => {
   const words = (await page.getByLabel("Command").inputValue()).split(" ");
   return (JSON.parse(quorate([...words.slice(2), "--json"]).stdout) as { hash: string }).hash;
 };
+
+/** Presses the way on until a lesson's step is over. It runs in the page, so the step can't end between look and press. */
+export const finishStep = (page: Page): Promise<void> =>
+  page.evaluate(`(async () => {
+    while (document.querySelector("main:not(:has(.game)) [data-is-over=false]")) {
+      document.querySelector(".pager .go").click();
+      await new Promise((done) => setTimeout(done));
+    }
+  })()`);

@@ -12,7 +12,7 @@ import { lessons } from "../../src/course/lab/syllabus/lessons.ts";
 import { stepIdsOf } from "../../src/tools/lesson-engine/step-ids.ts";
 import { exampleLesson, examplePlayground, exampleWithGame } from "../support/example-lesson.ts";
 import { seriousFindings } from "./accessibility.ts";
-import { click, newPage, open, quorate, serve } from "./browser.ts";
+import { click, finishStep, newPage, open, quorate, serve } from "./browser.ts";
 import { choose, keepWorker, listed, mouse, playFast, press, settled, spot, standing } from "./playground-controls.ts";
 
 const types: Record<string, string> = {
@@ -55,11 +55,6 @@ const win = async (page: Page, solution: readonly string[]): Promise<void> => {
 };
 
 const drawingOfStep = (at: number): string => `main[data-step="${at + 1}"] .space-time :is(.drawing > svg, .points)`;
-
-/** Presses the way on until the step is over. */
-const finishStep = async (page: Page): Promise<void> => {
-  while ((await page.locator("[data-is-over=false]").count()) > 0) await page.locator(".pager .go").click();
-};
 
 const titleOf = (page: Page) => page.locator(".caption h2").evaluate((title) => title.firstChild!.textContent);
 

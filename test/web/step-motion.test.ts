@@ -5,7 +5,7 @@ import { lessons } from "../../src/course/lab/syllabus/lessons.ts";
 import { showLesson } from "../../src/course/lab/syllabus/show-lesson.ts";
 import { viewsWords } from "../../src/tools/lesson-engine/frame-words.ts";
 import { seriousFindings } from "./accessibility.ts";
-import { click, open, serve } from "./browser.ts";
+import { click, finishStep, open, serve } from "./browser.ts";
 
 const { frames } = showLesson(lessons.find(({ id }) => id === "quorums")!, (file) => readFileSync(file, "utf8"));
 
@@ -82,7 +82,7 @@ it("a step plays to its still picture, and can be replayed and paused", async ()
   expect(paused).toBeLessThan(100);
   expect(later).toBe(paused);
   expect(await page.locator(".space-time .drawing").innerHTML()).not.toBe(picture);
-  while ((await page.locator("[data-is-over=false]").count()) > 0) await page.locator(".pager .go").click();
+  await finishStep(page);
   await isOver(page);
   expect(await page.locator(".transport .plays").textContent()).toContain("Replay");
   expect(await page.locator(".space-time .drawing").innerHTML()).toBe(picture);

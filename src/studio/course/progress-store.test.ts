@@ -29,12 +29,24 @@ it("two tabs keep each other's progress, even in the same lesson", () => {
   expect([later.latest, later.notice.value]).toEqual(["paxos", ""]);
 });
 
-it("a lesson that was split off another takes its answers and wins along", () => {
-  const released = { step: "play", isFinished: true, answers: { 1: 0, "old-entry": 1 }, goals: ["erased", "figure-8"] };
-  const tab = tabOn(storageOf(new Map([["quorate.progress.lesson.raft-log", JSON.stringify(released)]])));
-  tab.visit("raft-safety", "committed");
-  const inherited = { step: "committed", isFinished: true, answers: { "old-entry": 1 }, goals: ["figure-8"] };
-  expect([tab.of("raft-safety"), tab.of("raft-log")]).toEqual([inherited, released]);
+it.each([
+  [{ step: "play", isFinished: true }, ["play", true, undefined, true]],
+  [{ step: "own-term", isFinished: false }, [undefined, true, "own-term", false]],
+  [{ step: "3", isFinished: false }, ["3", false, undefined, false]],
+])("the progress %j of release 0.4.0 in Raft's log is divided between two lessons, once", (place, expected) => {
+  const released = { ...place, answers: { 1: 0, "old-entry": 1 }, goals: ["erased", "figure-8"] };
+  const storage = storageOf(new Map([["quorate.progress.lesson.raft-log", JSON.stringify(released)]]));
+  const tab = tabOn(storage);
+  const [log, safety] = [tab.of("raft-log"), tab.of("raft-safety")];
+  expect([log.step, log.isFinished, safety.step, safety.isFinished]).toEqual(expected);
+  expect([log.answers, log.goals, safety.answers, safety.goals]).toEqual([
+    { 1: 0 },
+    ["erased"],
+    { "old-entry": 1 },
+    ["figure-8"],
+  ]);
+  tab.finish("raft-log");
+  expect(tabOn(storage).of("raft-safety")).toEqual(safety);
 });
 
 it("forgets one answer or all, and tells its readers", () => {
@@ -52,7 +64,11 @@ it("a reset removes the progress, and nothing else that the origin stores", () =
   const tab = tabOn(storageOf(items));
   tab.visit("rpc", "2");
   tab.reset();
-  expect([tab.isEmpty, tab.latest, [...items.keys()]]).toEqual([true, undefined, ["theme"]]);
+  expect([tab.isEmpty, tab.latest, [...items.keys()]]).toEqual([
+    true,
+    undefined,
+    ["theme", "quorate.progress.edition"],
+  ]);
 });
 
 it.each([

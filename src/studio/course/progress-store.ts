@@ -52,21 +52,23 @@ const keysOf = (storage: KeyValueStorage): readonly string[] =>
     key.startsWith(lessonPrefix),
   );
 
-/** A lesson that was split off another starts with the answers and wins that it took along. */
-const inheritedFrom = (lessons: ReadonlyMap<string, LessonProgress>): ReadonlyMap<string, LessonProgress> => {
-  const heirs = new Map<string, LessonProgress>();
-  for (const [id, { answers, goals, isFinished }] of lessons) {
-    const pass = (heir: string, change: (before: LessonProgress) => Partial<LessonProgress>): void => {
-      const before = heirs.get(heir) ?? { ...untouched, isFinished };
-      if (heir !== id) heirs.set(heir, { ...before, ...change(before) });
-    };
-    for (const [released, option] of Object.entries(answers)) {
-      const { id: heir, step } = placeOf(id, released);
-      pass(heir, (before) => ({ answers: { ...before.answers, [step!]: option } }));
-    }
-    for (const goal of goals) pass(lessonOfGoal(id, goal), (before) => ({ goals: [...before.goals, goal] }));
-  }
-  return heirs;
+/** Marks a storage whose lessons are divided as they are today. */
+const editionKey = "quorate.progress.edition";
+
+/** In release 0.4.0, Raft's safety was the second half of the lesson on its log. */
+const splitRaftLog = (storage: KeyValueStorage): void => {
+  const [first, second] = ["raft-log", "raft-safety"];
+  const whole = parseProgress(storage.getItem(lessonPrefix + first) ?? "");
+  if (whole === undefined) return;
+  const isInSecond = placeOf(first, whole.step).id === second;
+  const partOf = (id: string): LessonProgress => ({
+    step: (id === second) === isInSecond ? whole.step : undefined,
+    isFinished: whole.isFinished || (id === first && isInSecond),
+    answers: Object.fromEntries(Object.entries(whole.answers).filter(([step]) => placeOf(first, step).id === id)),
+    goals: whole.goals.filter((goal) => lessonOfGoal(first, goal) === id),
+  });
+  for (const id of [second, first]) storage.setItem(lessonPrefix + id, JSON.stringify(partOf(id)));
+  if (isInSecond && storage.getItem(latestKey) === first) storage.setItem(latestKey, second);
 };
 
 /** A student's progress through the lessons. If the browser refuses to store it, it is kept in memory. */
@@ -81,6 +83,12 @@ export class ProgressStore {
   /** @param openStorage May throw, as reading `localStorage` does in a sandboxed frame. */
   constructor(openStorage: () => KeyValueStorage) {
     this.#openStorage = openStorage;
+    this.reload();
+    this.#store((storage) => {
+      if (storage.getItem(editionKey) !== null) return;
+      splitRaftLog(storage);
+      storage.setItem(editionKey, "2");
+    });
     this.reload();
   }
 
@@ -143,7 +151,7 @@ export class ProgressStore {
           this.notice.value = damaged;
         }
       }
-      this.#lessons.value = new Map([...inheritedFrom(lessons), ...lessons]);
+      this.#lessons.value = lessons;
       this.#latest.value = storage.getItem(latestKey) ?? undefined;
     });
   }

@@ -110,7 +110,7 @@ export const Pager = ({ walk }: WalkProps): JSX.Element => {
   return (
     <div class={task === undefined ? "pager" : "pager has-task"}>
       <Button
-        whyNot={at === 0 && !walk.interlude.value && !walk.player.value?.at.value ? "This is the first step." : ""}
+        whyNot={at === 0 && !walk.interlude.value && player!.earlier < 0 ? "This is the first step." : ""}
         onClick={() => walk.back()}
       >
         Back

@@ -149,8 +149,8 @@ export class LessonWalk {
 
   /** Whether the step has further sentences or moves. */
   get isInStep(): boolean {
-    const player = this.player.value;
-    return this.interlude.value === undefined && player?.isOver.value === false && player.frame.drill === undefined;
+    const { isOver, frame } = this.player.value ?? {};
+    return this.interlude.value === undefined && isOver?.value === false && (frame!.drill ?? frame!.play) === undefined;
   }
 
   /** The playground, while the page shows it. */
@@ -164,13 +164,16 @@ export class LessonWalk {
     if (this.isInStep) this.player.value!.next();
     else if (interlude === undefined) this.go(this.at.value + 1);
     else this.interlude.value = interlude;
-    if (this.interlude.value === "goal") void this.playground!.chooseGoal(this.player.value!.frame.goal);
+    if (this.interlude.value !== "goal") return;
+    this.#hasLeftGoal = true;
+    void this.playground!.startAfresh(this.player.value!.frame.goal);
   }
 
   back(): void {
     const player = this.player.value;
     if (this.interlude.value !== undefined) this.go(this.at.value);
-    else if (player?.frame.drill !== undefined || !player?.back()) this.go(this.at.value - 1);
+    else if (player !== undefined && player.frame.drill === undefined && player.earlier >= 0) player.back();
+    else this.go(this.at.value - 1);
   }
 
   /** A step plays, unless the student comes back to it from the next one. */
@@ -184,9 +187,9 @@ export class LessonWalk {
     // The playground needs a moment to load its protocol, so it starts while the student reads the rule.
     const opens = !this.#isOpened && (frame === undefined || (mode === "page" && at >= this.ruleStep));
     if (opens) void this.playground?.open(this.#link);
-    else if (frame === undefined && at !== before && this.#hasLeftGoal) void this.playground!.chooseOpenGoal();
+    else if (frame === undefined && at !== before && this.#hasLeftGoal) void this.playground!.startAfresh();
     this.#isOpened ||= opens;
-    this.#hasLeftGoal = frame !== undefined && (this.#hasLeftGoal || frame.goal !== undefined);
+    this.#hasLeftGoal = frame !== undefined && this.#hasLeftGoal;
     if (mode === "page") progress.visit(id, this.ids[at]!);
     if (mode === "page" && at >= this.ruleStep && before === at - 1) progress.finish(id);
     scrollTo(0, 0);

@@ -35,7 +35,9 @@ const painterOf = (walk: LessonWalk, frame: Frame, isRing: boolean, room: Room):
   const [{ figures, at }, { startRow }] = [walk.figuresOfRun(frame), frame];
   const faultsBefore = figures[at - 1]?.points.flatMap(({ id, isAtFault }) => (isAtFault ? id : [])) ?? [];
   if (isRing) {
-    const scene = layOutRing(frame.figure, frame.ring!, startRow, room);
+    // The scale stays the same through a run.
+    const { timerUsMax } = walk.lesson.frames.findLast(({ run, ring }) => run === frame.run && ring)!.ring!;
+    const scene = layOutRing(frame.figure, { ...frame.ring!, timerUsMax }, startRow, room);
     const size = 2 * scene.ring.radius + 20;
     return {
       draw: (row = Number.POSITIVE_INFINITY) => drawStepRing(scene, { startRow, row, faultsBefore }),

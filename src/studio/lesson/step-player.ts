@@ -73,11 +73,13 @@ export class StepPlayer {
     else this.#rest(at);
   }
 
-  /** Returns false if there is no earlier cue. */
-  back(): boolean {
-    const at = this.cues.findLastIndex(({ task }, index) => index < this.at.value && (!this.isStill || task));
-    if (at >= 0) this.#rest(at);
-    return at >= 0;
+  /** The cue to which a step back leads; -1 if there is none. */
+  get earlier(): number {
+    return this.cues.findLastIndex(({ task }, at) => at < this.at.value && (!this.isStill || task));
+  }
+
+  back(): void {
+    this.#rest(this.earlier);
   }
 
   finish(): void {

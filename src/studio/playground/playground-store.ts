@@ -110,8 +110,11 @@ export class PlaygroundStore {
     return this.#start(freshSession(id));
   }
 
-  chooseOpenGoal(): Promise<void> {
-    return this.chooseGoal(this.#openGoal);
+  /** Starts a goal with nothing to undo. */
+  startAfresh(id: string | undefined = this.#openGoal): Promise<void> {
+    const started = this.chooseGoal(id);
+    this.history.value = [];
+    return started;
   }
 
   /** In free play, the timeouts are drawn anew. */

@@ -13,7 +13,7 @@ export interface Cue {
   readonly task?: ShownTask;
 }
 
-const sentenceEnd = /(?<=(?<!\b(?:e\.g|i\.e|cf|vs|al|Fig|Dr))[.?!][”")]? )/;
+const sentenceEnd = /(?<=(?<!\b(?:e\.g|i\.e|cf|vs|al|etc|Fig|Dr))[.?!][”")]?\s|[。！？])/;
 
 const sentencesOf = (caption: readonly Phrase[]): readonly (readonly Phrase[])[] => {
   const sentences: Phrase[][] = [[]];

@@ -30,7 +30,7 @@ export interface Task {
   readonly text: string;
   /** The answer to a wrong move that has no reply of its own. */
   readonly hint: string;
-  /** Answers to wrong moves, by verb and lane: `crash Ann`, `drop to Bob`, `deliver from Ann`, or just `crash`. */
+  /** Answers to wrong moves, by verb and lane: `crash Ann`, `drop to Bob`, `request Bob`, or just `crash`. */
   readonly replies?: { readonly [move: string]: string };
   /** The text of the button that makes the move. A request needs one. */
   readonly button?: string;
@@ -39,15 +39,15 @@ export interface Task {
 }
 
 /** What happens next in a lesson's run. Disk writes become durable by themselves. */
-export type Move = { readonly task?: Task } /** Inputs that share one moment and one row of the picture. */ & (
-  | { readonly kind: "inputs"; readonly inputs: readonly Input[]; readonly atMs?: number }
-  | { readonly kind: "loss"; readonly messages: Messages }
+export type Move =
+  /** Inputs that share one moment and one row of the picture. */
+  | { readonly kind: "inputs"; readonly inputs: readonly Input[]; readonly atMs?: number; readonly task?: Task }
+  | { readonly kind: "loss"; readonly messages: Messages; readonly task?: Task }
   | { readonly kind: "decisions"; readonly edits: readonly Edit[] }
   /** Delivers messages, and the messages that they cause, until none is left. Allowed only inside a summary. */
   | { readonly kind: "drain"; readonly messages: Messages }
   /** Moves that run, but are drawn as one line of text. */
-  | { readonly kind: "summary"; readonly text: string; readonly moves: readonly Move[] }
-);
+  | { readonly kind: "summary"; readonly text: string; readonly moves: readonly Move[] };
 
 const input = (one: Input): Move => ({ kind: "inputs", inputs: [one] });
 

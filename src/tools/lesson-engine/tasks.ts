@@ -1,6 +1,6 @@
 /* Turns the moves that a script leaves to the student into what they can touch in the picture, with its answers. */
 import { UsageError } from "../simulator/index.ts";
-import { checkShape } from "./check-shape.ts";
+import { checkShape, refuseUnless } from "./check-shape.ts";
 import { type Arrow, type Figure, laneId, type ShownTask, type Target } from "./frame.ts";
 import { laneOf, processOf } from "./label-events.ts";
 import type { LaidOut, Moment } from "./lay-out-figure.ts";
@@ -21,6 +21,13 @@ const buttons = {
 
 type TaskVerb = keyof typeof buttons | "request";
 
+/** A moment whose move the student makes. */
+interface Turn extends Moment {
+  readonly move: Move & { readonly task: Task };
+}
+
+const isTurn = (moment: Moment): moment is Turn => Object(moment.move).task !== undefined;
+
 /** A verb with the id of a lane or a message. */
 type Act = readonly [verb: TaskVerb, id: string];
 
@@ -36,11 +43,11 @@ const nodesCutOff = ({ snapshot: { events } }: Moment): readonly number[] => {
   return last?.name === "partition begin" ? (last.data as { readonly left: readonly number[] }).left : [];
 };
 
-const actsOfInput = (input: Input, moment: Moment, before: Moment, picture: Picture): readonly Act[] => {
+const actsOfInput = (input: Input, moment: Turn, before: Moment, picture: Picture): readonly Act[] => {
   const at = (process: string): string => laneId(laneOf(picture, idOf(process, moment.snapshot.names)));
   switch (input.kind) {
     case "call":
-      return moment.move!.task!.button === undefined ? needsButton() : [["request", at(input.process)]];
+      return moment.move.task.button === undefined ? needsButton() : [["request", at(input.process)]];
     case "timer":
       return [["time out", at(input.process)]];
     case "crash":
@@ -61,17 +68,18 @@ const actsOfInput = (input: Input, moment: Moment, before: Moment, picture: Pict
 };
 
 /** What the student must do to make the move of a moment. */
-const actsOf = (move: Move, moment: Moment, before: Moment, picture: Picture, { lanes }: Figure): readonly Act[] => {
-  const { at, button } = move.task!;
+const actsOf = (moment: Turn, before: Moment, picture: Picture, { lanes }: Figure): readonly Act[] => {
+  const { move } = moment;
+  const { at, button } = move.task;
   if (at !== undefined) return button === undefined ? needsButton() : [["request", laneId(idOf(at, lanes, "lane"))]];
   if (move.kind === "loss") return moment.ended.map(({ id }) => ["drop", id]);
   return move.kind === "inputs" ? move.inputs.flatMap((one) => actsOfInput(one, moment, before, picture)) : [];
 };
 
 /** A lost message ends one row after its send, however late the script loses it. */
-const rowOf = ({ move, row, ended }: Moment, before: Moment, wanted: readonly Act[]): number => {
+const rowOf = ({ move, row, ended }: Turn, before: Moment, wanted: readonly Act[]): number => {
   const sentRow = Math.max(...ended.map((arrow) => arrow.sentRow));
-  if (move!.kind === "loss") return sentRow + flightRows;
+  if (move.kind === "loss") return sentRow + flightRows;
   return Math.max(before.row, wanted[0]![0] === "deliver" ? sentRow + flightShare * (row - sentRow) : row - leadRows);
 };
 
@@ -81,10 +89,18 @@ interface Candidate extends Pick<Target, "id" | "name"> {
   readonly lanes: readonly string[];
 }
 
-/** If the task is to fire a timer, each process that runs this timer offers it. */
-const laneCandidates = (before: Moment, move: Move, { lanes }: Figure, picture: Picture): readonly Candidate[] => {
-  const [{ snapshot }, inputs] = [before, move.kind === "inputs" && move.task!.at === undefined ? move.inputs : []];
+/** If the task is to fire a timer, each process that runs it offers that. So does a lane with a reply to the request. */
+const laneCandidates = (
+  before: Moment,
+  move: Turn["move"],
+  { lanes }: Figure,
+  picture: Picture,
+): readonly Candidate[] => {
+  const [{ snapshot }, inputs] = [before, move.kind === "inputs" && move.task.at === undefined ? move.inputs : []];
   const timers = snapshot.timers.filter(({ name }) => inputs.some((one) => one.kind === "timer" && one.timer === name));
+  const { button, replies = {} } = move.task;
+  const requestAt = (lane: string): readonly TaskVerb[] =>
+    button !== undefined && Object.hasOwn(replies, `request ${lane}`) ? ["request"] : [];
   const verbsOf = (node: number): readonly TaskVerb[] => {
     if (node >= snapshot.names.length) return [];
     if (!snapshot.isUp(node)) return ["restart"];
@@ -94,7 +110,7 @@ const laneCandidates = (before: Moment, move: Move, { lanes }: Figure, picture: 
   return lanes.map((name, lane) => ({
     id: laneId(lane),
     name,
-    verbs: verbsOf(processOf(picture, lane)),
+    verbs: [...requestAt(name), ...verbsOf(processOf(picture, lane))],
     lanes: [name],
   }));
 };
@@ -135,17 +151,25 @@ const refuseUnusedReply = ({ replies = {} }: Task, candidates: readonly Candidat
 
 const taskShape = { text: "string", hint: "string", at: "string?", button: "string?", replies: "object?" };
 
-const taskOf = (moment: Moment, before: Moment, figure: Figure, picture: Picture, startRow: number): ShownTask => {
-  const task = moment.move!.task!;
+const taskOf = (moment: Turn, before: Moment, figure: Figure, picture: Picture, startRow: number): ShownTask => {
+  const task = moment.move.task;
   checkShape(task, taskShape, "the task of the student");
-  const wanted = actsOf(moment.move!, moment, before, picture, figure);
+  const isText = (reply: unknown): boolean => typeof reply === "string" && reply !== "";
+  refuseUnless(
+    Object.values(task.replies ?? {}).every(isText),
+    "the task of the student",
+    "each reply must be a sentence",
+  );
+  const wanted = actsOf(moment, before, picture, figure);
   if (wanted.length === 0) throw new UsageError("the picture does not show the student's move: label its message");
+  if (wanted.some(([verb, id]) => wanted.some((other) => other[1] === id && other[0] !== verb)))
+    throw new UsageError("a move of the student does two things to one process: make it two moves");
   const row = Math.min(figure.rows - 1, Math.max(startRow, rowOf(moment, before, wanted)));
   const isInFlight = ({ id, sentRow, endRow, fate }: Arrow): boolean =>
     wanted.some(([, target]) => target === id) ||
     ((sentRow < row || sentRow <= startRow) && (fate === "in transit" || endRow > row));
   const candidates = [
-    ...laneCandidates(before, moment.move!, figure, picture),
+    ...laneCandidates(before, moment.move, figure, picture),
     ...figure.arrows.filter(isInFlight).map((arrow) => messageCandidate(arrow, figure)),
   ];
   refuseUnusedReply(task, candidates, wanted);
@@ -160,6 +184,6 @@ const taskOf = (moment: Moment, before: Moment, figure: Figure, picture: Picture
 export const tasksOf = ({ figure, moments }: LaidOut, picture: Picture, startRow: number): readonly ShownTask[] =>
   moments
     .flatMap((moment, at) =>
-      at === 0 || moment.move?.task === undefined ? [] : taskOf(moment, moments[at - 1]!, figure, picture, startRow),
+      at === 0 || !isTurn(moment) ? [] : taskOf(moment, moments[at - 1]!, figure, picture, startRow),
     )
     .toSorted((one, other) => one.row - other.row);

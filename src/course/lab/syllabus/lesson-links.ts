@@ -17,11 +17,20 @@ const movedSteps: { readonly [released: string]: string } = {
   "system-models/8": "links/4",
   "system-models/9": "links/5",
   "system-models/10": "links/6",
+  // A link may also give the position that a step had.
   ...Object.fromEntries(
-    ["outdated", "figure-8", "old-entry", "elected-without", "overwritten", "own-term", "refused", "in-practice"].map(
-      (step) => [`raft-log/${step}`, `raft-safety/${step}`],
-    ),
+    [
+      "outdated",
+      "figure-8",
+      "old-entry",
+      "elected-without",
+      "overwritten",
+      "own-term",
+      "refused",
+      "in-practice",
+    ].flatMap((step, at) => [step, 13 + at].map((name) => [`raft-log/${name}`, `raft-safety/${step}`])),
   ),
+  "raft-log/21": "raft-log/play",
 };
 
 /** The lessons to which released goals have moved. */

@@ -63,7 +63,7 @@ describe.each(lessons)("the lesson $id", (lesson) => {
       `../../../../test/course/golden/lessons/${lesson.id}.steps.golden.txt`,
     ));
 
-  it("tells each caption once, never plays backwards, and shows no sentence before its event has begun", () => {
+  it("tells each caption once, never plays backwards, and plays each cue as far as the events that it names", () => {
     for (const frame of perform(lesson).frames.filter(({ play }) => play === undefined)) {
       const [cues, { title, figure, caption, tasks }] = [cuesOf(frame), frame];
       const textOf = (phrases: typeof caption) => phrases.map(({ text }) => text).join("");
@@ -309,6 +309,11 @@ describe("a lesson fails with a sentence", () => {
       "a reply is for the right move",
       { moves: [byStudent(crashes("acceptor 1"), { ...task, replies: { "crash acceptor 1": "No." } })], caption: "" },
       "is for no wrong move. These are: crash proposer A",
+    ],
+    [
+      "a reply is empty",
+      { moves: [byStudent(crashes("acceptor 1"), { ...task, replies: { crash: "" } })], caption: "" },
+      "must be a sentence",
     ],
     ["it names a handler that did not run", { handler: "accept" }, 'no handler "accept" ran'],
     ["it claims a violation that the checker does not find", { verdict: "violated" }, "C4 is not violated here"],

@@ -231,7 +231,10 @@ const twoServers: readonly LessonRun[] = [
           byStudent(crashes(first), {
             text: "Ann is about to ask. Crash the server that she will try first.",
             hint: "Each customer prefers the nearest server.",
-            replies: { "crash server 2": "Ann would not even notice, since she asks in her own city first." },
+            replies: {
+              "crash server 2": "Ann would not even notice, since she asks in her own city first.",
+              "cut off server 1": "That is the right server, and Ann could not tell the difference. Now crash it.",
+            },
           }),
           ...asksInVain,
           at(260, fires("Ann", "timeout")),
@@ -311,14 +314,14 @@ const theCost: readonly LessonRun[] = [
         part: "fix",
         title: "Every fix has a cost",
         caption:
-          "Ann [raises the price] again, but now server 1 waits for server 2 to get [copy $11]. Only after its answer, Ann [is done]. So Bob [sees $11]. But Ann has waited 186 ms instead of 20, and if either server is down, she can't finish a change. This course is about such trade-offs.",
+          "Ann [raises the price] again, but now server 1 waits for server 2 to get [copy $11]. Ann [is done] only after server 2 has answered. So Bob [sees $11]. But Ann has waited 186 ms instead of 20, and if either server is down, she can't finish a change. This course is about such trade-offs.",
         moves: [
           ...annRaises,
           byStudent(at(20 + farMs, arrives(first, second)), {
             text: "Ann is waiting. Let her change finish.",
             hint: "What is server 1 waiting for?",
             replies: {
-              drop: "Server 1 would wait for an answer that never comes, and so would Ann.",
+              drop: "Server 1 would wait in vain. Ann would time out and try server 2, which takes much longer.",
               "crash server 2": "Then no answer can come, and Ann waits forever.",
             },
           }),

@@ -102,7 +102,7 @@ const oneValue: readonly LessonStep[] = [
     part: "watch",
     title: "Phase 2: a majority accepts, and the value is chosen",
     caption:
-      "A has sent its request to all three acceptors. Acceptors 1 and 2 get [accept(1, cat)], and write “cat in 1” to disk. A value that a majority accepts in one ballot is chosen, so the [lost accept(1, cat)] does no harm. A is also a learner: it counts two [accepted(1)], and [decides cat].",
+      "A has sent its request to all three acceptors. Despite the [lost accept(1, cat)], acceptors 1 and 2 get [accept(1, cat)], and write “cat in 1” to disk. A value that a majority accepts in one ballot is chosen. A is also a learner: it counts two [accepted(1)], and [decides cat].",
     moves: withTask(acceptA, 0, {
       text: "Does Paxos need every acceptor? Lose the request to acceptor 3.",
       hint: "Touch the message that travels to acceptor 3.",
@@ -115,12 +115,14 @@ const oneValue: readonly LessonStep[] = [
     part: "watch",
     title: "A second proposer asks a different majority",
     caption:
-      "B has not heard of cat, and [wants dog]. It sends [prepare(2)] to all acceptors. After the [lost prepare(2)], only acceptors 2 and 3 can answer. Acceptor 3 has nothing to report: [promise(2)]. Acceptor 2 reports its vote: [promise(2, cat in 1)].",
+      "B has not heard of cat, and [wants dog]. It sends [prepare(2)] to all acceptors. After the [lost prepare(2)], only acceptors 2 and 3 can answer. Acceptor 3 has nothing to report in its [promise(2)], but acceptor 2 reports its vote: [promise(2, cat in 1)].",
     moves: withTask(prepareB, 2, {
       text: "Try to hide cat from B: lose its question to acceptor 1.",
       hint: "B must still hear from two acceptors, or it can't go on.",
       replies: {
         "drop to acceptor 2": "Then B would hear of cat from acceptor 1 instead. Try it the other way round.",
+        "crash acceptor 1": "That would have the same effect on B. Here, only lose its question.",
+        "cut off acceptor 1": "The question is already on its way, so it would still arrive.",
         "drop to acceptor 3": "Acceptor 3 is the only one that has not heard of cat.",
       },
     }),
@@ -159,7 +161,7 @@ const twoValues: readonly LessonStep[] = [
     part: "watch",
     title: "Another value can still be chosen",
     caption:
-      "B [wants dog], and its majority does not include acceptor 1. No [promise(2)] reports a value, so B sends [accept(2, dog)] and [decides dog].",
+      "B [wants dog], and its majority does not include acceptor 1. No [promise(2)] reports a value. So B sends [accept(2, dog)]. Acceptors 2 and 3 accept, and B [decides dog].",
     moves: dogIsChosen,
     handler: "promise",
   },
@@ -228,7 +230,10 @@ const duel: readonly LessonStep[] = [
       byStudent(asks(B, "prepare", ...all), {
         text: "Keep every acceptor from accepting cat. Lose nothing, and crash nothing.",
         hint: "You only choose what arrives first.",
-        replies: { "deliver from proposer A": "That acceptor would accept cat. What would make it refuse?" },
+        replies: {
+          "deliver from proposer A":
+            "An acceptor accepts cat unless it has promised a higher ballot. First make all three promise one.",
+        },
       }),
       asks(A, "accept", ...all),
     ],
@@ -239,7 +244,7 @@ const duel: readonly LessonStep[] = [
     part: "why",
     title: "Duelling proposers can go on forever",
     caption:
-      "A retries, and its [prepare(3)] overtakes B's [accept(2, dog)]. Now B gets [refuse(2, promised 3)], and could retry with ballot 4. This is a livelock: no process has crashed, and no value is chosen. Paxos alone does not guarantee liveness.",
+      "A has been refused, and B has its promises. A retries, and its [prepare(3)] overtakes B's [accept(2, dog)]. Now B gets [refuse(2, promised 3)], and could retry with ballot 4. This is a livelock: no process has crashed, and no value is chosen. Paxos alone does not guarantee liveness.",
     moves: [
       summary("A is refused, and B gets its promises", replies(A, refuse, ...all), replies(B, promise, ...all)),
       byStudent(fires(A, "proposer.retry"), {
@@ -262,13 +267,17 @@ const duel: readonly LessonStep[] = [
     part: "fix",
     title: "The duel ends when one proposer waits",
     caption:
-      "B gets [refuse(2, promised 3)], and backs off: it waits for a random time before it retries. That gives A the time to finish both phases. Its [accept(3, cat)] meets no higher promise, and A [decides cat].",
+      "Each proposer can cancel the other's ballot forever. B gets [refuse(2, promised 3)], and backs off: it waits for a random time before it retries. That gives A the time to finish both phases. Its [accept(3, cat)] meets no higher promise, and A [decides cat].",
     moves: [
       byStudent(replies(B, refuse, ...all), {
         text: "You are B, and are being refused. End the duel.",
         at: B,
         button: "Wait before retrying",
         hint: "If B retries at once, it cancels ballot 3.",
+        replies: {
+          "crash proposer A": "That ends the duel, but no protocol can count on a crash.",
+          "crash proposer B": "That ends the duel, but no protocol can count on a crash.",
+        },
       }),
       replies(A, promise, ...all),
       ...accepts(A, 3, "cat", ...all),
@@ -412,7 +421,7 @@ export const paxosLesson: Omit<Lesson, "number"> = {
           part: "why",
           title: "Two values are decided",
           caption:
-            "Acceptors check only the ballot, so [accept(2, dog)] overwrites cat at acceptor 2. A [^decides cat], but B [decides dog]: agreement, the safety property of consensus, is broken. Only B could have prevented this, by following [^promise(2, cat in 1)].",
+            "B's requests are on their way. Acceptors check only the ballot, so [accept(2, dog)] overwrites cat at acceptor 2. A [^decides cat], but B [decides dog]: agreement, the safety property of consensus, is broken. Only B could have prevented this, by following [^promise(2, cat in 1)].",
           moves: withTask(accepts(B, 2, "dog", 3, 2), 0, {
             text: "Cat is chosen. Get dog chosen too.",
             hint: "Dog needs the votes of a majority.",
@@ -430,7 +439,7 @@ export const paxosLesson: Omit<Lesson, "number"> = {
           part: "fix",
           title: "Every higher ballot carries the chosen value",
           caption:
-            "After [promise(2, cat in 1)], B sends [accept(2, cat)] and [decides cat]. Every later proposer needs a majority too, so its highest report will be cat as well. This safety holds under any timing, and with any number of crashes.",
+            "Once more, cat is chosen and B has asked. After [promise(2, cat in 1)], B sends [accept(2, cat)] and [decides cat]. Every later proposer needs a majority too, so its highest report will be cat as well. This safety holds under any timing, and with any number of crashes.",
           moves: [
             summary("as before: cat is chosen, B prepares 2", ...catIsChosen, ...prepareB),
             ...withTask(promisesB, 0, {

@@ -1,4 +1,11 @@
-import type { Lesson, LessonStep } from "../../../../tools/lesson-engine/index.ts";
+import {
+  arrives,
+  byStudent,
+  type Lesson,
+  type LessonStep,
+  type Move,
+  type Task,
+} from "../../../../tools/lesson-engine/index.ts";
 import { withTask } from "../../with-task.lesson.ts";
 import {
   announcement,
@@ -18,15 +25,29 @@ import { raftCommitPicture } from "./raft-log.picture.ts";
 import { raftLogPlayground } from "./raft-log.playground.ts";
 
 /** The student is a client. */
-const sends = (command: string, at: string, text: string) => ({
+const sends = (command: string, at: string, text: string, replies: Task["replies"] = {}): Task => ({
   text,
   at,
   button: `Send ${command}`,
-  hint: "A client sends its command to a server that believes it leads.",
+  hint: "You are a client now, and only send a command.",
+  replies,
 });
 
-const bothAppends = (text: string) =>
-  withTask(thirdAppend, 0, { text, hint: "No fault is needed: just deliver both messages." });
+const isOldLeader = { "request s1": "s1 would append it, but can't commit it: the others no longer follow its term." };
+
+/** s2 gets its append first, so that only the one to s1 is left. */
+const appendToS1 = (text: string): readonly Move[] => [
+  arrives("s3", "s2", { kind: "AppendEntries", term: 3 }),
+  byStudent(
+    arrives("s3", "s1", {
+      kind: "AppendEntries",
+      prevLogIndex: 2,
+      entries: (all: readonly unknown[]) => all.length > 0,
+    }),
+    { text, hint: "No fault is needed: just let s1 get the append." },
+  ),
+  ...thirdAppend.slice(1),
+];
 
 const watch: readonly LessonStep[] = [
   {
@@ -34,7 +55,14 @@ const watch: readonly LessonStep[] = [
     title: "Every command goes through the leader's log",
     caption:
       "Servers with equal logs compute equal results. The leader s1 [gets x=1] from a client, and adds it to its log. We call this entry 1:t1, for index 1 and term 1. An AppendEntries message copies it to the followers: [append x=1].",
-    moves: withTask(proposal, 1, sends("x=1", "s1", "You are a client. Send the command x=1 to the leader.")),
+    moves: withTask(
+      proposal,
+      1,
+      sends("x=1", "s1", "You are a client. Send the command x=1 to the leader.", {
+        "request s2": "A follower takes no commands. It would refer you to the leader.",
+        "request s3": "A follower takes no commands. It would refer you to the leader.",
+      }),
+    ),
     handler: "propose",
     question: {
       text: "A committed entry is final, and its command is executed. What is the earliest safe moment to commit?",
@@ -52,7 +80,7 @@ const watch: readonly LessonStep[] = [
       "The entry is on its way to both followers. s2 stores it and answers [ok up to 1]: it has the leader's log up to index 1. Now two of three servers have the entry, so s1 [commits x=1] without waiting for s3. A committed entry is final: s1 executes it and answers the client.",
     moves: withTask(majority, 0, {
       text: "Get x=1 committed with the help of s2 alone.",
-      hint: "s2 must get the entry first.",
+      hint: "No fault is needed. Let s2 get the entry, and leave the other message on its way.",
       replies: { "deliver to s3": "s3 would do just as well: any majority is enough. Here, let its message be slow." },
     }),
     handler: "commit",
@@ -70,11 +98,11 @@ const watch: readonly LessonStep[] = [
     part: "watch",
     title: "The leader is cut off",
     caption:
-      "So far, nothing has failed. Behind a partition, s1 notices nothing: it [gets x=2] and appends it. But its messages don't get through: [lost append x=2 after 1:t1]. Only s1 has this entry, so it is not committed, and the client gets no answer.",
+      "A network can split at any moment. Now s1 is cut off, but notices nothing: it [gets x=2] and appends it. But its messages don't get through: [lost append x=2 after 1:t1]. Only s1 has this entry, so it is not committed, and the client gets no answer.",
     moves: withTask(cutOff, 0, {
       text: "Make the leader useless, but let it believe that it still leads.",
-      hint: "A crashed leader believes nothing.",
-      replies: { "cut off": "The leader and the other follower would still be a majority." },
+      hint: "The leader and the other follower would still be a majority.",
+      replies: { "crash s1": "A crashed leader believes nothing." },
     }),
     handler: "propose",
   },
@@ -86,7 +114,12 @@ const watch: readonly LessonStep[] = [
     moves: withTask(
       secondTerm,
       1,
-      sends("x=3", "s2", "Two servers now call themselves leader. Send x=3 to the one that can commit it."),
+      sends(
+        "x=3",
+        "s2",
+        "Two servers now call themselves leader. Send x=3 to the one that can commit it.",
+        isOldLeader,
+      ),
     ),
     handler: "commit",
   },
@@ -174,7 +207,16 @@ export const raftLogLesson: Omit<Lesson, "number"> = {
           title: "A follower only checks the length of its log",
           caption:
             "Back to the diverged logs. Again the leader s3 [gets x=5]. The same append is on its way to s1, here with the commit index that it carries: [append x=5 after 2:t2, commit 2]. Now a follower does not compare the previous entry's term: any entry at index 2 is good enough, so s1 will accept.",
-          moves: withTask(conflict, 1, sends("x=5", "s3", "The log of s1 differs at index 2. Send x=5 to the leader.")),
+          moves: withTask(
+            conflict,
+            1,
+            sends(
+              "x=5",
+              "s3",
+              "The log of s1 differs at index 2. Send x=5 to the leader of the latest term.",
+              isOldLeader,
+            ),
+          ),
           handler: "propose",
           question: {
             text: "The append also says “commit 2”. Which command does s1 then execute at index 2?",
@@ -189,7 +231,7 @@ export const raftLogLesson: Omit<Lesson, "number"> = {
           title: "Two commands are committed at one index",
           caption:
             "Will s1 notice that its log differs? It obeys the “commit 2” in [append x=5 after 2:t2, commit 2], and [commits x=2] where the others have executed x=3. It answers [ok up to 3], so the leader will never repair this log.",
-          moves: bothAppends("Make s1 execute a command that no other server has."),
+          moves: appendToS1("Make s1 execute a command that no other server has."),
           handler: "append",
           verdict: "violated",
         },
@@ -203,7 +245,7 @@ export const raftLogLesson: Omit<Lesson, "number"> = {
           title: "One matching entry proves the whole log before it",
           caption:
             "Now followers compare both index and term. So s1 answers [reject], is repaired, and [commits x=3]. A follower accepts an entry only after the entry that comes before it in the leader's log. So two logs that share an entry are equal up to that entry. This is called log matching.",
-          moves: [...conflict, ...bothAppends("The check is back. Try the same again."), ...repair],
+          moves: [...conflict, ...appendToS1("The check is back. Try the same again."), ...repair],
           handler: "append",
           verdict: "holds",
         },

@@ -45,14 +45,15 @@ const eventLabel = (
   return { text: `commits ${commands.join(" ")}`, tone: "good" };
 };
 
-/** A client gets its answer when the server that took its command commits it. */
+/** A client gets its answer when the server that took its command commits it as a leader. */
 const clientsView = ({ events, names }: Snapshot): readonly StateView[] => {
   const lines = events.flatMap((event, at): readonly Cell[] => {
     if (!isCommand(event)) return [];
     const command = newCommandOf(event, events.slice(at + 1));
-    const isDone = events.some(
-      (one) => isCommit(one) && one.node === event.node && (one.data as readonly string[])[2] === command,
-    );
+    const later = events.slice(at).filter(({ node }) => node === event.node);
+    const commit = later.findIndex((one) => isCommit(one) && (one.data as readonly string[])[2] === command);
+    const cause = later.slice(0, commit).findLast(({ kind }) => kind === "deliver")?.data as Figure2Message<string>;
+    const isDone = commit >= 0 && cause.kind === "AppendEntriesReply";
     return [
       {
         text: `${command}, sent to ${names[event.node!]}: ${isDone ? "done" : "no answer"}`,

@@ -69,7 +69,7 @@ const anyLog: readonly LessonStep[] = [
     part: "break",
     title: "The outdated server asks for votes",
     caption:
-      "The partition has ended, but no leader has repaired the log of s1 yet. It starts an election: [vote for me? my log ends in 2:t1]. These voters check only that they have not yet voted in this term.",
+      "s1 has restarted as a follower, and the partition has ended. No leader has repaired its log yet. It starts an election: [vote for me? my log ends in 2:t1]. These voters check only that they have not yet voted in this term.",
     moves: [outdatedReturns, outdatedAsks("Start an election that puts the committed x=3 in danger.")],
     handler: "timeout",
   },
@@ -78,7 +78,7 @@ const anyLog: readonly LessonStep[] = [
     part: "why",
     title: "A leader lacks a committed entry",
     caption:
-      "Neither s2 nor s3 has voted in term 3. So both answer [yes], and s1 leads. Its next entries will replace x=3, although a client was told that x=3 is done.",
+      "Neither s2 nor s3 has voted in term 3. So both answer [yes], and s1 leads. When it repairs their logs, its own x=2 will replace x=3, although a client was told that x=3 is done.",
     moves: [
       byStudent(allArrive(), { text: "Let s1 get both votes.", hint: "The voters must get its requests." }),
       allArrive(),
@@ -93,7 +93,7 @@ const outdated: LessonStep = {
   part: "fix",
   title: "A server that lacks a committed entry loses the election",
   caption:
-    "Back to the moment when s1 returns. Again it asks: [vote for me? my log ends in 2:t1]. Its log is as long as the others', but ends in an earlier term, so both answer [no]. The committed x=3 is on a majority, so every candidate needs the vote of a server that has it. This rule is called the election restriction.",
+    "Back to the moment when s1 returns. Again it asks: [vote for me? my log ends in 2:t1]. Its log is as long as the others', but ends in an earlier term, so both answer [no]. A voter refuses a log that is behind its own: this is the election restriction. The committed x=3 is on a majority, so every candidate needs the vote of a server that has it.",
   moves: [outdatedReturns, outdatedAsks("Now voters compare logs. Try the same again."), allArrive(), allArrive()],
   handler: "vote",
   goal: "outdated-leader",
@@ -180,11 +180,14 @@ const figure8: readonly LessonStep[] = [
       byStudent(crashes("s1"), {
         text: "Only one server knows that x=1 is committed. Take it out.",
         hint: "A filled box is an entry that the server knows to be committed.",
-        replies: { "crash s2": "s2 has x=1, but has not heard of the commit." },
+        replies: {
+          "crash s2": "s2 has x=1, but has not heard of the commit.",
+          "cut off s1": "That is the right server, and it would work too. Now crash it.",
+        },
       }),
       ...withTask(thirdAsks, 1, {
         text: "Get a leader that lacks x=1.",
-        hint: "Its election timer must run out.",
+        hint: "A server becomes a candidate when its election timer runs out.",
         replies: { "time out": "s2 has x=1." },
       }),
       loses("s3", "s1"),
