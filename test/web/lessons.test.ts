@@ -272,6 +272,19 @@ it("a frame of 500 pixels shows the caption, the pictures, the answered question
   }
 });
 
+it("in a frame, the button of a process lies on its character", async () => {
+  const page = await open(`${urls.static}#lesson/why-distribute/8/embed`, { viewport: { width: 900, height: 500 } });
+  const middleOf = async (selector: string) => {
+    const { x, y, width, height } = (await page.locator(selector).boundingBox())!;
+    return [x + width / 2, y + height / 2] as const;
+  };
+  const distance = async () => {
+    const [spot, body] = [await middleOf(".spot[aria-label=Ann]"), await middleOf('[data-id="lane 0"]')];
+    return Math.hypot(spot[0] - body[0], spot[1] - body[1]);
+  };
+  await expect.poll(distance).toBeLessThan(4);
+});
+
 it("the lab draws the views of a scenario", async () => {
   const page = await open(`${urls.served}#convergence/last-writer-wins`);
   expect(await page.locator(".state-drawing [role=img]").getAttribute("aria-label")).toContain(

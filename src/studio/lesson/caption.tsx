@@ -37,7 +37,6 @@ const newTerms = ({ frames, terms }: PerformedLesson, { id }: Frame, phrases: re
 const Sentences = ({ lesson, player }: CaptionProps): JSX.Element => {
   const { frame, cues, pointedAt } = player;
   const [now, hasPlayed] = [player.at.value, player.hasPlayed.value];
-  const isWhole = player.isStill || frame.drill !== undefined;
   const terms = newTerms(
     lesson,
     frame,
@@ -60,7 +59,13 @@ const Sentences = ({ lesson, player }: CaptionProps): JSX.Element => {
       </mark>
     );
   const whenOf = (at: number, isDue: boolean): string =>
-    isWhole ? "whole" : at < now ? "past" : at === now && isDue ? "now" : "later";
+    frame.drill !== undefined || (player.isStill && at <= now)
+      ? "whole"
+      : at < now
+        ? "past"
+        : at === now && isDue
+          ? "now"
+          : "later";
   return (
     <>
       {cues.flatMap(({ told, afterword }, at) => [

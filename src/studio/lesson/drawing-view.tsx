@@ -32,20 +32,29 @@ const nodeOf = (node: Shape | string): ComponentChild =>
 
 export const SvgOf = ({ drawing }: { readonly drawing: Drawing }): ComponentChild => nodeOf(svgOf(drawing));
 
-/** The width of an element, and 0 until it is known. Drawings are made for it, so that texts keep their size on a phone. */
-export const useWidth = (): readonly [RefObject<HTMLDivElement | null>, number] => {
+/** Drawings need the font whose widths they assume. It would make the front page half as heavy again, so they load it. */
+const loadFont = (): void => {
+  if (document.getElementById("font") !== null) return;
+  const { href } = new URL("font.css", document.querySelector<HTMLLinkElement>("link[rel=stylesheet]")!.href);
+  document.head.append(Object.assign(document.createElement("link"), { id: "font", rel: "stylesheet", href }));
+};
+
+/** The width and height of an element, and 0 until they are known. Drawings are made for the width, so that texts keep their size. */
+export const useWidth = (): readonly [RefObject<HTMLDivElement | null>, number, number] => {
   const element = useRef<HTMLDivElement>(null);
-  const width = useSignal(0);
+  const [width, height] = [useSignal(0), useSignal(0)];
   useLayoutEffect(() => {
     const measure = (): void => {
       width.value = element.current?.clientWidth ?? 0;
+      height.value = element.current?.clientHeight ?? 0;
     };
     const observer = new ResizeObserver(measure);
     observer.observe(element.current!);
     measure();
+    loadFont();
     return () => observer.disconnect();
-  }, [width]);
-  return [element, width.value];
+  }, [width, height]);
+  return [element, width.value, height.value];
 };
 
 export const ViewsDrawing = ({

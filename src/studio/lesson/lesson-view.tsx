@@ -147,7 +147,12 @@ export const LessonView = ({
       {showsRule ? (
         <RulePage walk={walk} />
       ) : playground !== undefined ? (
-        <PlaygroundView store={playground} {...size} onDone={player && (() => walk.next())} />
+        <PlaygroundView
+          store={playground}
+          {...size}
+          goalId={player?.frame.goal}
+          onDone={player && (() => walk.next())}
+        />
       ) : (
         <StepView
           walk={walk}

@@ -9,7 +9,13 @@ afterAll(() => void vi.unstubAllGlobals());
 const [{ progress }, { LessonWalk }] = await Promise.all([import("../course/progress.ts"), import("./lesson-walk.ts")]);
 beforeEach(() => progress.reset());
 
-const still = { figure: { rows: 1, arrows: [], points: [] }, startRow: 0, caption: [], tasks: [], motion: [] };
+const still = {
+  figure: { rows: 1, arrows: [], summaries: [], points: [] },
+  startRow: 0,
+  caption: [],
+  tasks: [],
+  motion: [],
+};
 const frames = [{ id: "a" }, { id: "b", question: { options: [{}, {}] } }, { id: "c", part: "play" }];
 const lesson = {
   id: "my",
@@ -52,7 +58,7 @@ const told = {
   ...still,
   id: "a",
   goal: "two",
-  figure: { rows: 5, arrows: [], points: [1, 3].map((row) => ({ id: `${row}`, row })) },
+  figure: { rows: 5, arrows: [], summaries: [], points: [1, 3].map((row) => ({ id: `${row}`, row })) },
   caption: [{ text: "one", marks: ["1"] }, { text: ". " }, { text: "three", marks: ["3"] }],
   tasks: [{ row: 2, targets: [act("x"), act("y"), act("z", "No.")] }],
 };

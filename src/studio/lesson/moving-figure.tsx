@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 import { useMemo } from "preact/hooks";
-import { drawFigure, tipOf } from "../../tools/lesson-engine/draw/draw-figure.ts";
+import { drawFigure, drawRoutes, handleOf } from "../../tools/lesson-engine/draw/draw-figure.ts";
 import type { Room } from "../../tools/lesson-engine/draw/grid.ts";
 import { layOutScenes } from "../../tools/lesson-engine/draw/lay-out-scene.ts";
 import type { Box, Drawing } from "../../tools/lesson-engine/draw/shapes.ts";
@@ -24,9 +24,9 @@ export interface StepProps extends WalkProps {
 /** One of the two pictures of a step. Boxes are given by their middles. */
 interface Painter {
   /** Without a row, it draws the still picture of the step's end. */
-  draw(row?: number): Drawing;
+  draw(row: number | undefined, touchable: readonly Arrow[]): Drawing;
   laneAt(lane: number): Box;
-  messageAt(arrow: Arrow, row: number): Place;
+  messageAt(arrow: Arrow, row: number, touchable: readonly Arrow[]): Place;
 }
 
 const messageSize = 34;
@@ -49,31 +49,46 @@ const painterOf = (walk: LessonWalk, frame: Frame, isRing: boolean, room: Room):
   const [scene, start] = [scenes[at]!, { startRow, before: scenes[at - 1], faultsBefore }];
   const { xOf, headHeight, lanePitch } = scene.grid;
   return {
-    draw: (row) => drawFigure(scene, pagePalette, row === undefined ? undefined : { ...start, row }),
+    draw: (row, touchable) =>
+      row === undefined
+        ? drawFigure(scene, pagePalette)
+        : drawFigure(
+            scene,
+            pagePalette,
+            { ...start, row },
+            drawRoutes(touchable, scene, { ...start, row }, pagePalette),
+          ),
     laneAt: (lane) => ({
       x: xOf(lane),
       y: headHeight / 2,
       width: Math.min(130, lanePitch - 2),
       height: headHeight + 4,
     }),
-    messageAt: (arrow, row) => tipOf(arrow, scene, { ...start, row }),
+    messageAt: (arrow, row, touchable) => handleOf(arrow, touchable, scene, { ...start, row }),
   };
 };
 
 /** The diagram or the ring, as far as the step has played. */
 export const MovingFigure = ({ walk, player, height, scale }: StepProps): JSX.Element => {
-  const [element, width] = useWidth();
+  const [element, width, shownHeight] = useWidth();
   const [{ frame }, task] = [player, player.task.value];
   const view = walk.viewOf(frame);
   const painter = useMemo(
     () => (width === 0 ? undefined : painterOf(walk, frame, view === "ring", { width: width / scale, height })),
     [walk, frame, view, width, height, scale],
   );
-  const drawing = painter?.draw(player.isOver.value ? undefined : player.row.value);
-  const boxOf = (id: string): Box => {
+  const touchable = frame.figure.arrows.filter((arrow) => task?.targets.some(({ id }) => id === arrow.id));
+  const drawing = painter?.draw(player.isOver.value ? undefined : player.row.value, touchable);
+  const boxInDrawing = (id: string): Box => {
     const arrow = frame.figure.arrows.find((one) => one.id === id);
     if (arrow === undefined) return painter!.laneAt(frame.figure.lanes.findIndex((_, lane) => laneId(lane) === id));
-    return { ...painter!.messageAt(arrow, task!.row), width: messageSize, height: messageSize };
+    return { ...painter!.messageAt(arrow, task!.row, touchable), width: messageSize, height: messageSize };
+  };
+  // In a presentation or a frame, the drawing shrinks to the height that is left, and stands in the middle.
+  const boxOf = (id: string): Box => {
+    const [box, zoom] = [boxInDrawing(id), Math.min(width / drawing!.width, shownHeight / drawing!.height)];
+    const x = (width - zoom * drawing!.width) / 2 + zoom * box.x;
+    return { x, y: zoom * box.y, width: zoom * box.width, height: zoom * box.height };
   };
   return (
     <div class="stage">
@@ -81,7 +96,11 @@ export const MovingFigure = ({ walk, player, height, scale }: StepProps): JSX.El
         {drawing !== undefined && <SvgOf key={view} drawing={lightUp(drawing, namedBy(player))} />}
       </div>
       {drawing !== undefined && task !== undefined && (
-        <TaskSpots key={`${frame.id} ${player.at.value}`} {...{ player, task, drawing, scale, boxOf }} />
+        <TaskSpots
+          key={`${frame.id} ${player.at.value}`}
+          {...{ player, task, boxOf }}
+          room={{ width, height: shownHeight }}
+        />
       )}
     </div>
   );

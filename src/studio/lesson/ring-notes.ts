@@ -1,6 +1,6 @@
 /* Places the labels of a step in the ring: the events at their processes, and the messages of each link as a dialogue. */
-import type { Label } from "../../tools/lesson-engine/draw/lay-out-scene.ts";
-import { LabelPlacer, type Segment } from "../../tools/lesson-engine/draw/place-labels.ts";
+import { type Label, lengthOf } from "../../tools/lesson-engine/draw/lay-out-scene.ts";
+import { along, LabelPlacer, type Segment } from "../../tools/lesson-engine/draw/place-labels.ts";
 import { type Box, widthOf, wrapped } from "../../tools/lesson-engine/draw/shapes.ts";
 import type { Arrow, Figure, Point } from "../../tools/lesson-engine/index.ts";
 import { boxesOf, squareAt } from "../playground/draw-ring.ts";
@@ -71,7 +71,7 @@ const boxTowards = ({ x, y }: Place, angle: number, distance: number, { width, h
 
 const boxesAround = (place: Place, size: Size, { radius, width }: Ring): readonly Box[] => {
   const outward = place.x < width / 2 - 1 ? Math.PI : 0;
-  return [11, 24].flatMap((by) =>
+  return [11, 24, 44].flatMap((by) =>
     [0, 4, 1, -1, 2, -2, 3, -3].map((turn) => boxTowards(place, outward + (turn * Math.PI) / 4, radius + by, size)),
   );
 };
@@ -97,6 +97,12 @@ const dialoguesOf = (arrows: readonly Arrow[], ring: Ring) =>
     return { notes, link: { x1: start!.x, y1: start!.y, x2: end!.x, y2: end!.y } };
   });
 
+/** A label on a short link would hide most of its arrows. */
+const shortLinkBoxes = (link: Segment): readonly Box[] =>
+  lengthOf(link) > 200
+    ? []
+    : [0.1, 0.3, 0.5, 0.7, 0.9].map((share) => along(link, share)).map(([x, y]) => squareAt({ x, y }, 11));
+
 /** The labels at the end of a step. They keep these places while it plays. */
 export const notesOf = (figure: Figure, startRow: number, ring: Ring): readonly Note[] => {
   const arrows = arrowsOf(figure);
@@ -105,7 +111,11 @@ export const notesOf = (figure: Figure, startRow: number, ring: Ring): readonly 
   const placer = new LabelPlacer(
     { x: 1, y: 1, width: ring.width - 2, height: ring.height - 2 },
     dialogues.map(({ link }) => link),
-    [...boxesOf(ring), ...ends.map((end) => squareAt(end, 8))],
+    [
+      ...boxesOf(ring),
+      ...dialogues.flatMap(({ link }) => shortLinkBoxes(link)),
+      ...ends.map((end) => squareAt(end, 8)),
+    ],
   );
   const points = figure.points.filter(({ isCurrent, isAtFault }) => isCurrent || isAtFault);
   const events = groupsOf(points, ({ lane }) => lane).flatMap((atLane) => {

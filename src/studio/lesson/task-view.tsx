@@ -1,6 +1,7 @@
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
-import type { Box, Drawing } from "../../tools/lesson-engine/draw/shapes.ts";
+import type { Room } from "../../tools/lesson-engine/draw/grid.ts";
+import type { Box } from "../../tools/lesson-engine/draw/shapes.ts";
 import type { ShownTask, Target } from "../../tools/lesson-engine/index.ts";
 import { ActionMenu, menuPlaceOf, spotStyle } from "../playground/action-menu.tsx";
 import type { StepPlayer } from "./step-player.ts";
@@ -26,14 +27,13 @@ export const TaskBar = ({ player, task }: TaskProps): JSX.Element => {
 };
 
 interface SpotsProps extends TaskProps {
-  readonly drawing: Drawing;
-  readonly scale: number;
-  /** The middle and the size of a lane or a message in the drawing. */
+  readonly room: Room;
+  /** The middle and the size of a lane or a message in that room. */
   boxOf(id: string): Box;
 }
 
 /** A button over each lane and message of a task, and the menu of the one that was touched. */
-export const TaskSpots = ({ player, task, drawing, scale, boxOf }: SpotsProps): JSX.Element => {
+export const TaskSpots = ({ player, task, room, boxOf }: SpotsProps): JSX.Element => {
   const menu = useSignal<{ readonly target: Target; readonly answer: string } | undefined>(undefined);
   const show = (target?: Target, answer = ""): void => {
     menu.value = target && { target, answer };
@@ -53,7 +53,7 @@ export const TaskSpots = ({ player, task, drawing, scale, boxOf }: SpotsProps): 
           aria-label={target.name}
           aria-expanded={target === open}
           disabled={player.dealtWith.value.includes(target.id)}
-          style={spotStyle(boxOf(target.id), drawing, scale)}
+          style={spotStyle(boxOf(target.id), room, 1)}
           onClick={() => show(target)}
         />
       ))}
@@ -62,7 +62,7 @@ export const TaskSpots = ({ player, task, drawing, scale, boxOf }: SpotsProps): 
           key={open.id}
           name={open.name}
           acts={open.acts}
-          place={menuPlaceOf(boxOf(open.id), drawing)}
+          place={menuPlaceOf(boxOf(open.id), room)}
           onAct={act}
           onClose={() => show()}
         >

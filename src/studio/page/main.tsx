@@ -138,7 +138,3 @@ const App = (): JSX.Element => (
 if (frontPage !== undefined) followSiteTheme();
 document.title = titleOf(visit.value.address);
 render(<App />, document.body);
-
-// A style sheet in the page itself would delay the first frame until the font has loaded.
-const href = new URL("font.css", document.querySelector<HTMLLinkElement>("link[rel=stylesheet]")!.href).href;
-document.head.append(Object.assign(document.createElement("link"), { rel: "stylesheet", href }));

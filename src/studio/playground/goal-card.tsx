@@ -10,6 +10,7 @@ import type { PlayProps } from "./stage.tsx";
 export interface GoalProps extends PlayProps {
   /** For a single goal between two steps: goes on with the lesson. */
   readonly onDone?: (() => void) | undefined;
+  readonly goalId?: string | undefined;
 }
 
 const headlines: { readonly [Name in Exclude<Standing, "open">]: string } = {
@@ -126,19 +127,25 @@ const Body = ({ store, onDone }: GoalProps): JSX.Element => {
 };
 
 /** The goals, the present one with its help, and the news that it is reached. */
-export const GoalCard = ({ store, onDone }: GoalProps): JSX.Element => {
+export const GoalCard = ({ store, onDone, goalId }: GoalProps): JSX.Element => {
   const card = useRef<HTMLDivElement>(null);
   const standing = store.standing.value;
+  // Until a goal has loaded, the store still has the earlier one.
+  const single = store.playground.goals.find(({ id }) => id === goalId);
   // On a phone, the winning move may have been made far below the card.
   useLayoutEffect(() => {
     if (standing !== "open") card.current!.scrollIntoView({ block: "nearest" });
   }, [standing]);
   return (
     <section class="goals" aria-label="Goal">
-      {onDone !== undefined && <h2>Try it yourself: {store.goal.value?.title}</h2>}
+      {onDone !== undefined && <h2>Try it yourself: {single?.title}</h2>}
       {onDone === undefined && store.playground.goals.length > 0 && <GoalTabs store={store} />}
       <div ref={card} class="card goal" data-standing={standing} aria-live="polite">
-        <Body store={store} onDone={onDone} />
+        {single === undefined || single === store.goal.value ? (
+          <Body store={store} onDone={onDone} />
+        ) : (
+          <p>{single.text}</p>
+        )}
       </div>
     </section>
   );

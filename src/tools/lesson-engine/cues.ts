@@ -68,8 +68,10 @@ interface Passage extends Span {
 }
 
 const passagesOf = (frame: Frame): readonly Passage[] => {
-  const { caption, startRow } = frame;
-  const opening: Passage = { hidden: startRow, seen: startRow, done: startRow, told: [], afterword: [] };
+  const { caption, figure, startRow } = frame;
+  // The opening sentences speak of the state after the summary with which a step begins.
+  const done = figure.summaries.find(({ row }) => row > startRow && row <= startRow + 1)?.row ?? startRow;
+  const opening: Passage = { hidden: startRow, seen: startRow, done, told: [], afterword: [] };
   const passages = [opening];
   for (const sentence of sentencesOf(caption)) {
     const span = spanOf(sentence, frame);

@@ -133,7 +133,7 @@ const targetOf = (candidate: Candidate, wanted: readonly Act[], { hint, button, 
   const acts = [...new Set([...right.filter((verb) => !verbs.includes(verb)), ...verbs])].map((verb) => {
     const reply = repliesFor(verb, candidate).find((key) => Object.hasOwn(replies, key));
     const isRight = right.includes(verb);
-    const answer = isRight ? "" : reply === undefined ? `That would be another run. ${hint}` : replies[reply]!;
+    const answer = isRight ? "" : reply === undefined ? `This step needs another move. ${hint}` : replies[reply]!;
     return { verb, text: verb === "request" ? button! : (isRight && button) || buttons[verb], answer };
   });
   return { id, name, acts };

@@ -224,7 +224,7 @@ it("the student's move comes before the sentence that tells it, and each other m
     targets
       .filter(({ name }) => name.endsWith(end))
       .flatMap(({ acts }) => acts.map(({ text, answer }) => `${text}: ${answer}`));
-  const other = "That would be another run. Look again.";
+  const other = "This step needs another move. Look again.";
   expect(answersOf("acceptor 3")).toEqual([
     "Crash: Too much.",
     `Cut off: ${other}`,

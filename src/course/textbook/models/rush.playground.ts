@@ -79,8 +79,7 @@ export const rushOf = (servers: number, load: number): PlaygroundRun => {
     scenario: { ...shopScenario, setup },
     picture: {
       ...shopPicture,
-      legend:
-        "A server needs 60 ms for each question. The boxes are its queue, and the latest waiting times of the crowd in ms.",
+      legend: "A server needs 60 ms for each question. The boxes are its queue.",
       event: () => null,
       views: (snapshot) => [queuesView(snapshot), waitsView(snapshot)],
     },
@@ -88,9 +87,7 @@ export const rushOf = (servers: number, load: number): PlaygroundRun => {
     msPerSecond: 50,
     face: (lane, snapshot) => (lane === 0 ? null : { text: `${queueOf(lane, snapshot).length}`, detail: "to do" }),
     strip: (lane, snapshot) =>
-      lane === 0
-        ? waitsOf(snapshot).map((ms) => ({ text: `${ms}`, tone: toneOf(ms) }))
-        : queueOf(lane, snapshot).map(() => ({ text: "?", tone: "blue" })),
+      lane === 0 ? undefined : queueOf(lane, snapshot).map(({ call }) => ({ text: `#${call}`, tone: "blue" })),
     clients: ["crowd"],
     requests: [{ text: "Start the sale", at: "crowd", move: calls("crowd", "rush"), whyNot }],
   };

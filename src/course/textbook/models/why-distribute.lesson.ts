@@ -283,7 +283,7 @@ const theCost: readonly LessonRun[] = [
         part: "why",
         title: "Replicas can disagree",
         caption:
-          "The copy is still on its way. Bob [sees $10], although Ann's change was done before he asked. A single server would never do that. Each computer knows only what messages have told it, and messages can be late or lost. That makes distributed systems hard.",
+          "Server 2 has not heard of the change yet. Bob [sees $10], although Ann's change was done before he asked. A single server would never do that. Only now does [copy $11] arrive. Each computer knows only what messages have told it, and messages can be late or lost. That makes distributed systems hard.",
         moves: [
           byStudent(at(40, asks("Bob")), {
             text: "Ann's change is done. Make Bob see the old price, without any crash or loss.",

@@ -96,31 +96,55 @@ export const progressOf = ({ sentRow, endRow }: Arrow, figure: Figure, { startRo
   return row >= toRow ? 1 : clamped((row - fromRow) / (toRow - fromRow));
 };
 
-/** Where a message is at the start of the step and now, and the share of this way that it has covered. */
-const wayOf = (arrow: Arrow, scene: Scene, playhead: Playhead) => {
-  const [segment, old] = [scene.segments.get(arrow.id)!, playhead.before?.segments.get(arrow.id)];
-  const isOld = old === undefined ? arrow.endRow <= playhead.startRow : old.x2 === segment.x2 && old.y2 === segment.y2;
-  const progress = isOld ? 1 : progressOf(arrow, scene.figure, playhead);
-  const [fromX, fromY] = old === undefined ? [segment.x1, segment.y1] : [old.x2, old.y2];
-  const [x2, y2] = along({ ...segment, x1: fromX, y1: fromY }, progress);
-  return { segment, old, progress, fromX, fromY, x2, y2 };
-};
-
 const topRowAt = ({ figure, topRow }: Scene, { row, startRow, before }: Playhead): number => {
   const scrolled = row >= figure.rows - 1 ? 1 : eased(clamped((row - startRow) / scrollRows));
   return before === undefined ? topRow : between(before.topRow, topRow, scrolled);
 };
 
-/** Where the drawing has the tip of a message. */
-export const tipOf = (arrow: Arrow, scene: Scene, playhead: Playhead): { readonly x: number; readonly y: number } => {
-  const [{ x2, y2 }, { headHeight, height, yOf }] = [wayOf(arrow, scene, playhead), scene.grid];
-  return { x: x2, y: Math.max(headHeight, Math.min(height, y2 + headHeight - yOf(topRowAt(scene, playhead) - 0.5))) };
+/** The whole way of a message. One of an earlier step keeps the way that it had there. */
+const routeOf = ({ id }: Arrow, scene: Scene, { before }: Playhead): Segment =>
+  before?.segments.get(id) ?? scene.segments.get(id)!;
+
+/** Shows faintly where messages are going. */
+export const drawRoutes = (
+  arrows: readonly Arrow[],
+  scene: Scene,
+  playhead: Playhead,
+  palette: Palette,
+): readonly Shape[] =>
+  arrows.map((arrow) =>
+    shape("line", { ...routeOf(arrow, scene, playhead), stroke: palette[arrow.tone], "stroke-dasharray": "3 4" }),
+  );
+
+/** Where a message can be touched: near its receiver, or near its sender if another one arrives from the same side. */
+export const handleOf = (
+  arrow: Arrow,
+  all: readonly Arrow[],
+  scene: Scene,
+  playhead: Playhead,
+): { readonly x: number; readonly y: number } => {
+  const [{ x1, y1, x2, y2 }, { headHeight, height, lanePitch, xOf, yOf }] = [
+    routeOf(arrow, scene, playhead),
+    scene.grid,
+  ];
+  const side = Math.sign(arrow.to - arrow.from);
+  const converges = all.some((one) => one !== arrow && one.to === arrow.to && Math.sign(one.to - one.from) === side);
+  const x = converges ? x1 + 0.3 * side * lanePitch : xOf(arrow.to) - 0.25 * side * lanePitch;
+  const [atX, y] = along({ x1, y1, x2, y2 }, clamped((x - x1) / (x2 - x1)));
+  return {
+    x: atX,
+    y: Math.max(headHeight + 17, Math.min(height, y + headHeight - yOf(topRowAt(scene, playhead) - 0.5))),
+  };
 };
 
 /** A message on its way: the arrow grows, and its label rides with it up to the label's own place. */
 const drawMessage = (arrow: Arrow, scene: Scene, playhead: Playhead, palette: Palette): readonly [Shape?, Shape?] => {
-  const [label, oldLabel] = [scene.labels.get(arrow.id), playhead.before?.labels.get(arrow.id)];
-  const { segment, old, progress, fromX, fromY, x2, y2 } = wayOf(arrow, scene, playhead);
+  const [segment, label] = [scene.segments.get(arrow.id)!, scene.labels.get(arrow.id)];
+  const [old, oldLabel] = [playhead.before?.segments.get(arrow.id), playhead.before?.labels.get(arrow.id)];
+  const isOld = old === undefined ? arrow.endRow <= playhead.startRow : old.x2 === segment.x2 && old.y2 === segment.y2;
+  const progress = isOld ? 1 : progressOf(arrow, scene.figure, playhead);
+  const [fromX, fromY] = old === undefined ? [segment.x1, segment.y1] : [old.x2, old.y2];
+  const [x2, y2] = along({ ...segment, x1: fromX, y1: fromY }, progress);
   if (lengthOf({ ...segment, x2, y2 }) < 1) return [];
   const fate = progress === 1 || arrow.fate === "in transit" ? arrow.fate : old ? "in transit" : "delivered";
   const line = drawArrow({ ...arrow, fate }, { ...segment, x2, y2 }, palette);

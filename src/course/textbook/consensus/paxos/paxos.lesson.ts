@@ -105,7 +105,7 @@ const oneValue: readonly LessonStep[] = [
       "A has sent its request to all three acceptors. Despite the [lost accept(1, cat)], acceptors 1 and 2 get [accept(1, cat)], and write “cat in 1” to disk. A value that a majority accepts in one ballot is chosen. A is also a learner: it counts two [accepted(1)], and [decides cat].",
     moves: withTask(acceptA, 0, {
       text: "Does Paxos need every acceptor? Lose the request to acceptor 3.",
-      hint: "Touch the message that travels to acceptor 3.",
+      hint: "Drop the message that travels to acceptor 3.",
       replies: { "crash acceptor 3": "Paxos would survive that too. Here, only lose its message." },
     }),
     goal: "one-down",
@@ -153,8 +153,11 @@ const twoValues: readonly LessonStep[] = [
     part: "watch",
     title: "A value with one vote is not chosen",
     caption:
-      "We start again. This time [accept(1, cat)] reaches only acceptor 1: one copy is lost, and one is slow. A gets a single [accepted(1)], so cat is accepted, but not chosen.",
-    moves: catReachesOne,
+      "We start again, and A sends [accept(1, cat)]. After the [lost accept(1, cat)], one more copy is slow, so only acceptor 1 votes. A gets a single [accepted(1)], so cat is accepted, but not chosen.",
+    moves: withTask(catReachesOne, 2, {
+      text: "Cat must end up with a single vote. First lose the request to acceptor 3.",
+      hint: "Drop the message that travels to acceptor 3.",
+    }),
     handler: "accept",
   },
   {
@@ -223,7 +226,7 @@ const duel: readonly LessonStep[] = [
     part: "break",
     title: "A rival can cancel a ballot",
     caption:
-      "Paxos never chooses two values, but does it always choose one? In this new run, A's requests to accept cat are on their way when B sends [prepare(2)]. It overtakes them, and each acceptor answers [promise(2)]. So A gets only [refuse(1, promised 2)].",
+      "Paxos never chooses two values, but does it always choose one? In this new run, A's requests to accept cat are on their way when B sends [prepare(2)]. That message overtakes them, and each acceptor answers [promise(2)]. So A gets only [refuse(1, promised 2)].",
     moves: [
       summary("as before: A has promises for ballot 1", ...prepareA, promisesA),
       ...starts(B, "dog"),
@@ -265,7 +268,7 @@ const duel: readonly LessonStep[] = [
   {
     id: "back-off",
     part: "fix",
-    title: "The duel ends when one proposer waits",
+    title: "How a duel ends",
     caption:
       "Each proposer can cancel the other's ballot forever. B gets [refuse(2, promised 3)], and backs off: it waits for a random time before it retries. That gives A the time to finish both phases. Its [accept(3, cat)] meets no higher promise, and A [decides cat].",
     moves: [
@@ -322,7 +325,7 @@ const wholeBallot: LessonStep = {
   part: "fix",
   title: "Each role has only two rules",
   caption:
-    "Here is one undisturbed ballot, beside the rules. Phase 1 is [prepare(1)] and [promise(1)]: it learns the past, and shuts out lower ballots. Phase 2 is [accept(1, cat)] and [accepted(1)]: it chooses the value.",
+    "Follow the rules through one undisturbed ballot. Phase 1 is [prepare(1)] and [promise(1)]: it learns the past, and shuts out lower ballots. Phase 2 is [accept(1, cat)] and [accepted(1)]: it chooses the value.",
   moves: [...prepareA, promisesA, ...accepts(A, 1, "cat", ...all)],
   handler: "accept",
   property: { id: "OneChosen", name: "At most one value is chosen" },

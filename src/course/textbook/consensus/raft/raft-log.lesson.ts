@@ -96,7 +96,7 @@ const watch: readonly LessonStep[] = [
   },
   {
     part: "watch",
-    title: "The leader is cut off",
+    title: "A leader without a majority",
     caption:
       "A network can split at any moment. Now s1 is cut off, but notices nothing: it [gets x=2] and appends it. But its messages don't get through: [lost append x=2 after 1:t1]. Only s1 has this entry, so it is not committed, and the client gets no answer.",
     moves: withTask(cutOff, 0, {
@@ -135,7 +135,7 @@ const watch: readonly LessonStep[] = [
     part: "watch",
     title: "Each append names the entry before it",
     caption:
-      "s3 now leads in term 3. After the partition has ended, it [gets x=5], and sends [append x=5 after 2:t2]. “After 2:t2” is a condition: a follower must already have an entry of term 2 at index 2.",
+      "s3 now leads in term 3. After the partition has ended, s3 [gets x=5], and sends [append x=5 after 2:t2]. “After 2:t2” is a condition: a follower must already have an entry of term 2 at index 2.",
     moves: [
       ...withTask(reunion, 1, { text: "Bring s1 back, with its outdated log.", hint: "s1 is still cut off." }),
       newCommand("s3"),

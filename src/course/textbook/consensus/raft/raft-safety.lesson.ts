@@ -67,9 +67,9 @@ const anyLog: readonly LessonStep[] = [
   {
     id: "any-log",
     part: "break",
-    title: "The outdated server asks for votes",
+    title: "What if voters ignore the logs?",
     caption:
-      "s1 has restarted as a follower, and the partition has ended. No leader has repaired its log yet. It starts an election: [vote for me? my log ends in 2:t1]. These voters check only that they have not yet voted in this term.",
+      "s1 has restarted, and the partition has ended. s1 has lost one election, since the others had already voted in term 2. Now s1 tries term 3: [vote for me? my log ends in 2:t1]. These voters check only that they have not yet voted in this term.",
     moves: [outdatedReturns, outdatedAsks("Start an election that puts the committed x=3 in danger.")],
     handler: "timeout",
   },
@@ -149,7 +149,7 @@ const figure8: readonly LessonStep[] = [
       "Is a majority always enough to commit? In this new run, s1 [gets x=1] and puts it at index 1. Then s3 wins term 2, [gets x=5], and puts that at index 1. Its messages are lost too, and it [crashes].",
     moves: withTask(twoEntries, 2, {
       text: "Keep x=1 in the log of s1 alone.",
-      hint: "Two messages carry it.",
+      hint: "Two messages with x=1 are already on their way, and both must get lost.",
       replies: { deliver: "Then a majority would have x=1, and s1 would commit it." },
     }),
     handler: "propose",
@@ -175,7 +175,7 @@ const figure8: readonly LessonStep[] = [
     part: "why",
     title: "A server without the entry wins",
     caption:
-      "The client of x=1 has its answer. Now s1 [crashes], and s3 restarts. s2 has already voted in term 3, so s3 tries term 4: [vote for me? my log ends in 1:t2]. The log of s2 ends in 1:t1, which is older, so it answers [yes]. Now s3 leads without the committed x=1.",
+      "The client of x=1 has its answer. Now s1 [crashes], and s3 restarts. Its first election fails, since s2 has already voted in term 3. Then s3 tries term 4: [vote for me? my log ends in 1:t2]. The log of s2 ends in 1:t1, which is older, so it answers [yes]. Now s3 leads without the committed x=1.",
     moves: [
       byStudent(crashes("s1"), {
         text: "Only one server knows that x=1 is committed. Take it out.",
