@@ -14,6 +14,10 @@ export const studio = {
     ],
     refuses: "test/web/lessons.test.ts: a question stops the arrow key",
   },
+  "studio: sentences and the student's moves": {
+    works: "test/web/step-motion.test.ts: a sentence appears with its event",
+    refuses: "test/web/step-motion.test.ts: Diagram: a wrong move gets an answer",
+  },
   "studio: a lecturer's lesson": {
     works: "test/web/lessons.test.ts: 1440 pixels gives a lecturer's lesson a playground",
     refuses: "test/e2e/cli/studio.slow.test.ts: quorate studio --lessons refuses",

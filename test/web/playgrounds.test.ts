@@ -234,7 +234,7 @@ it("playing pauses when the traitor has sent a message", async () => {
 it("a process and a message can be touched at their rims", async () => {
   const page = await quorums();
   await press(page, mouse, "Alice writes");
-  for (const part of [".process rect", ".token circle"]) {
+  for (const part of [".process [data-id^=lane]", ".token circle"]) {
     const { x, y, height } = (await page.locator(part).last().boundingBox())!;
     await page.mouse.click(x + 3, y + height / 2);
     await page.getByRole("dialog").waitFor();

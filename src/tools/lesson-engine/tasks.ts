@@ -168,9 +168,15 @@ const taskOf = (moment: Turn, before: Moment, figure: Figure, picture: Picture, 
   const isInFlight = ({ id, sentRow, endRow, fate }: Arrow): boolean =>
     wanted.some(([, target]) => target === id) ||
     ((sentRow < row || sentRow <= startRow) && (fate === "in transit" || endRow > row));
+  // If the student plays a process, messages would only crowd the picture, unless the task has something to say about them.
+  const isOffered = (one: Candidate): boolean =>
+    task.at === undefined || one.verbs.some((verb) => repliesFor(verb, one).some((key) => task.replies?.[key]));
   const candidates = [
     ...laneCandidates(before, moment.move, figure, picture),
-    ...figure.arrows.filter(isInFlight).map((arrow) => messageCandidate(arrow, figure)),
+    ...figure.arrows
+      .filter(isInFlight)
+      .map((arrow) => messageCandidate(arrow, figure))
+      .filter(isOffered),
   ];
   refuseUnusedReply(task, candidates, wanted);
   return {

@@ -105,36 +105,40 @@ const topRowAt = ({ figure, topRow }: Scene, { row, startRow, before }: Playhead
 const routeOf = ({ id }: Arrow, scene: Scene, { before }: Playhead): Segment =>
   before?.segments.get(id) ?? scene.segments.get(id)!;
 
-/** Shows faintly where messages are going. */
+/** A message is touched near its receiver, or near its sender if another one arrives from the same side. */
+const handleOn = (route: Segment, arrow: Arrow, all: readonly Arrow[], { lanePitch, xOf }: Grid) => {
+  const side = Math.sign(arrow.to - arrow.from);
+  const converges = all.some((one) => one !== arrow && one.to === arrow.to && Math.sign(one.to - one.from) === side);
+  const x = converges ? route.x1 + 0.3 * side * lanePitch : xOf(arrow.to) - 0.25 * side * lanePitch;
+  return along(route, clamped((x - route.x1) / (route.x2 - route.x1)));
+};
+
+/** Shows faintly where messages are going, and where they can be touched. */
 export const drawRoutes = (
   arrows: readonly Arrow[],
   scene: Scene,
   playhead: Playhead,
   palette: Palette,
 ): readonly Shape[] =>
-  arrows.map((arrow) =>
-    shape("line", { ...routeOf(arrow, scene, playhead), stroke: palette[arrow.tone], "stroke-dasharray": "3 4" }),
-  );
+  arrows.flatMap((arrow) => {
+    const [route, colour] = [routeOf(arrow, scene, playhead), palette[arrow.tone]];
+    const [cx, cy] = handleOn(route, arrow, arrows, scene.grid);
+    return [
+      shape("line", { ...route, stroke: colour, "stroke-dasharray": "3 4" }),
+      shape("circle", { cx, cy, r: 7, fill: colour }),
+    ];
+  });
 
-/** Where a message can be touched: near its receiver, or near its sender if another one arrives from the same side. */
+/** The point of the drawing at which a message can be touched. */
 export const handleOf = (
   arrow: Arrow,
   all: readonly Arrow[],
   scene: Scene,
   playhead: Playhead,
 ): { readonly x: number; readonly y: number } => {
-  const [{ x1, y1, x2, y2 }, { headHeight, height, lanePitch, xOf, yOf }] = [
-    routeOf(arrow, scene, playhead),
-    scene.grid,
-  ];
-  const side = Math.sign(arrow.to - arrow.from);
-  const converges = all.some((one) => one !== arrow && one.to === arrow.to && Math.sign(one.to - one.from) === side);
-  const x = converges ? x1 + 0.3 * side * lanePitch : xOf(arrow.to) - 0.25 * side * lanePitch;
-  const [atX, y] = along({ x1, y1, x2, y2 }, clamped((x - x1) / (x2 - x1)));
-  return {
-    x: atX,
-    y: Math.max(headHeight + 17, Math.min(height, y + headHeight - yOf(topRowAt(scene, playhead) - 0.5))),
-  };
+  const { headHeight, height, yOf } = scene.grid;
+  const [x, y] = handleOn(routeOf(arrow, scene, playhead), arrow, all, scene.grid);
+  return { x, y: Math.max(headHeight + 17, Math.min(height, y + headHeight - yOf(topRowAt(scene, playhead) - 0.5))) };
 };
 
 /** A message on its way: the arrow grows, and its label rides with it up to the label's own place. */
