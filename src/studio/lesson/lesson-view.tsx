@@ -107,10 +107,22 @@ const RulePage = ({ walk: { lesson } }: WalkProps): JSX.Element => (
   </>
 );
 
-export const LessonView = ({
-  walk,
-  further: { exercises, guide },
-}: WalkProps & { readonly further: FurtherWork }): JSX.Element => {
+type LessonProps = WalkProps & { readonly further: FurtherWork };
+
+const Summary = ({ walk, further: { exercises, guide } }: LessonProps): JSX.Element => (
+  <section class="recap" aria-label="Summary">
+    <div>
+      {walk.at.value !== walk.ruleStep && <Rule walk={walk} />}
+      <TermList terms={walk.lesson.terms} />
+    </div>
+    <Recap walk={walk}>
+      <ExerciseCards exercises={exercises} />
+      {guide !== undefined && <GuideCard guide={guide} />}
+    </Recap>
+  </section>
+);
+
+export const LessonView = ({ walk, further }: LessonProps): JSX.Element => {
   const { lesson, shownPlayground: playground } = walk;
   const [at, player, mode] = [walk.at.value, walk.player.value, walk.mode.value];
   const [frame, showsRule] = [playground ? undefined : player?.frame, walk.interlude.value === "rule"];
@@ -164,18 +176,7 @@ export const LessonView = ({
       {mode === "page" && !showsRule && frame?.handler !== undefined && (
         <CodePanel lesson={lesson} frame={frame} handler={frame.handler} />
       )}
-      {mode === "page" && isLast && (
-        <section class="recap" aria-label="Summary">
-          <div>
-            {at !== walk.ruleStep && <Rule walk={walk} />}
-            <TermList terms={lesson.terms} />
-          </div>
-          <Recap walk={walk}>
-            <ExerciseCards exercises={exercises} />
-            {guide !== undefined && <GuideCard guide={guide} />}
-          </Recap>
-        </section>
-      )}
+      {mode === "page" && isLast && <Summary walk={walk} further={further} />}
     </main>
   );
 };
