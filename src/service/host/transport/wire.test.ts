@@ -4,6 +4,7 @@ import { firstSeed } from "../../../../test/support/scale.ts";
 import { withoutStackTraces } from "../../../../test/support/without-stack-traces.ts";
 import { type EncodeTarget, encode } from "../../../model/index.ts";
 import { FrameError } from "../errors.ts";
+import { takeBuffer } from "./buffer-pool.ts";
 import { FrameSplitter } from "./frame-splitter.ts";
 import {
   greetingOf,
@@ -72,6 +73,8 @@ describe("frames on the wire", () => {
   });
 
   it("long frames reuse buffers, and stay intact while another connection receives one", () => {
+    // Earlier test files share the pool, and may have left it too full for these buffers.
+    for (let count = 0; count < 512; count++) takeBuffer();
     const streamOf = (byte: number): Uint8Array => {
       const target: EncodeTarget = { bytes: new Uint8Array(8), at: 0 };
       for (let count = 0; count < 5; count++) putMessage(target, 0, null, new Uint8Array(2 ** 20 - count).fill(byte));
