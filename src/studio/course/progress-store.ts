@@ -88,8 +88,8 @@ export class ProgressStore {
       if (storage.getItem(editionKey) !== null) return;
       splitRaftLog(storage);
       storage.setItem(editionKey, "2");
+      this.reload();
     });
-    this.reload();
   }
 
   /** The id of the lesson that was open last. */

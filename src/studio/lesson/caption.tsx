@@ -58,14 +58,11 @@ const Sentences = ({ lesson, player }: CaptionProps): JSX.Element => {
         {phrase.text}
       </mark>
     );
-  const whenOf = (at: number, isDue: boolean): string =>
-    frame.drill !== undefined || (player.isStill && at <= now)
-      ? "whole"
-      : at < now
-        ? "past"
-        : at === now && isDue
-          ? "now"
-          : "later";
+  const whenOf = (at: number, isDue: boolean): string => {
+    if (frame.drill !== undefined || (player.isStill && at <= now)) return "whole";
+    if (at < now) return "past";
+    return at === now && isDue ? "now" : "later";
+  };
   return (
     <>
       {cues.flatMap(({ told, afterword }, at) => [

@@ -24,6 +24,7 @@ export interface RingScene {
   readonly figure: Figure;
   readonly shown: ShownRing;
   readonly ring: Ring;
+  readonly background: readonly Shape[];
   readonly notes: readonly Note[];
 }
 
@@ -32,7 +33,7 @@ const heightMin = 280;
 
 export const layOutRing = (figure: Figure, shown: ShownRing, startRow: number, { width, height }: Room): RingScene => {
   const ring = ringOf(shown.motion[0]!.lanes, figure.scenery, { width, height: Math.max(heightMin, height) });
-  return { figure, shown, ring, notes: notesOf(figure, startRow, ring) };
+  return { figure, shown, ring, background: drawScenery(ring), notes: notesOf(figure, startRow, ring) };
 };
 
 const covers = ({ fromRow, toRow }: Band | Cut, row: number): boolean =>
@@ -161,7 +162,7 @@ export const drawStepRing = (scene: RingScene, playhead: Playhead): Drawing => {
   };
   const moving = movingOf(trips, ring);
   const layers = [
-    drawScenery(ring),
+    scene.background,
     drawLinks(ring, cluster),
     trips.map((trip) => drawTrail(trip, ring)),
     drawProcesses(ring, cluster),

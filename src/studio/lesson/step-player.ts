@@ -1,6 +1,6 @@
 import { batch, computed, type ReadonlySignal, type Signal, signal } from "@preact/signals";
 import { type Cue, cuesOf } from "../../tools/lesson-engine/cues.ts";
-import type { Frame, ShownTask } from "../../tools/lesson-engine/index.ts";
+import { type Frame, isWanted, type ShownTask } from "../../tools/lesson-engine/frame.ts";
 import { viewsBetween } from "../../tools/lesson-engine/views-between.ts";
 import { prefersStill } from "../page/reduced-motion.ts";
 
@@ -89,9 +89,7 @@ export class StepPlayer {
   /** Makes a right act of the task. */
   dealWith(id: string): void {
     const dealtWith = [...this.dealtWith.value, id];
-    const isLeft = this.task.value!.targets.some(
-      (target) => !dealtWith.includes(target.id) && target.acts.some(({ answer }) => answer === ""),
-    );
+    const isLeft = this.task.value!.targets.some((target) => !dealtWith.includes(target.id) && isWanted(target));
     if (isLeft) this.dealtWith.value = dealtWith;
     else this.next();
   }

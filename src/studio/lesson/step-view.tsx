@@ -45,7 +45,7 @@ const StepTransport = ({ walk, player }: Pick<StepProps, "walk" | "player">): JS
         <Icon name={icon} /> {text}
       </Button>
       <Scrubber player={player} />
-      <Button class="skips" whyNot={player.isOver.value ? "The step is over." : ""} onClick={() => player.finish()}>
+      <Button whyNot={player.isOver.value ? "The step is over." : ""} onClick={() => player.finish()}>
         Whole step
       </Button>
       {player.frame.ring !== undefined && (

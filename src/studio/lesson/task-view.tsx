@@ -2,7 +2,7 @@ import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import type { Room } from "../../tools/lesson-engine/draw/grid.ts";
 import type { Box } from "../../tools/lesson-engine/draw/shapes.ts";
-import type { ShownTask, Target } from "../../tools/lesson-engine/index.ts";
+import { isWanted, type ShownTask, type Target } from "../../tools/lesson-engine/frame.ts";
 import { ActionMenu, menuPlaceOf, spotStyle } from "../playground/action-menu.tsx";
 import type { StepPlayer } from "./step-player.ts";
 
@@ -12,7 +12,7 @@ interface TaskProps {
 }
 
 export const TaskBar = ({ player, task }: TaskProps): JSX.Element => {
-  const wanted = task.targets.filter(({ acts }) => acts.some(({ answer }) => answer === "")).length;
+  const wanted = task.targets.filter(isWanted).length;
   const { length } = player.dealtWith.value;
   return (
     <p class="task" role="status">

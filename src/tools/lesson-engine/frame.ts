@@ -96,6 +96,9 @@ export interface Target {
   readonly acts: readonly { readonly verb: Verb; readonly text: string; readonly answer: string }[];
 }
 
+/** Whether the student has to do something to it. */
+export const isWanted = ({ acts }: Target): boolean => acts.some(({ answer }) => answer === "");
+
 /** A move for which the picture waits at a row. It is made once each right act is. */
 export interface ShownTask {
   readonly row: number;

@@ -105,6 +105,7 @@ const frameOf = (stage: Stage, step: LessonStep, before: Progress, after: Progre
   const events = eventsByMove(after).slice(step.moves.length === 0 ? 0 : firstMove);
   const boots = firstMove === 0 || step.moves.length === 0 ? start.run.snapshot.events : [];
   const laidOut = layOutFigure(picture, start.run.snapshot, after, firstMove);
+  const startRow = startRowOf(laidOut);
   const { caption, figure } = linkCaption(step.caption, laidOut.figure);
   // If a run starts with a summary, the views don't highlight what that summary changed.
   const opening = firstMove === 0 && after.made.length > 1 ? after.made[0] : undefined;
@@ -115,8 +116,8 @@ const frameOf = (stage: Stage, step: LessonStep, before: Progress, after: Progre
     title: step.title,
     caption,
     figure,
-    startRow: startRowOf(laidOut),
-    tasks: tasksOf(laidOut, picture, startRowOf(laidOut)),
+    startRow,
+    tasks: tasksOf(laidOut, picture, startRow),
     goal: step.goal,
     legend: legendOf(picture, figure),
     main: picture.main,

@@ -59,10 +59,11 @@ const waitsView = (snapshot: Snapshot): StateView => {
   return { kind: "bars", title: "Time until an answer", rows };
 };
 
+const queueCells = (node: number, snapshot: Snapshot): readonly Cell[] =>
+  queueOf(node, snapshot).map(({ call }) => ({ text: `#${call}`, tone: "blue" }));
+
 const queuesView = (snapshot: Snapshot): StateView => {
-  const itemsOf = (node: number) =>
-    queueOf(node, snapshot).map(({ call }): Cell => ({ text: `#${call}`, tone: "blue" }));
-  const rows = snapshot.names.flatMap((name, node) => (node === 0 ? [] : { name, items: itemsOf(node) }));
+  const rows = snapshot.names.flatMap((name, node) => (node === 0 ? [] : { name, items: queueCells(node, snapshot) }));
   return { kind: "lists", title: "Questions in the queue", rows };
 };
 
@@ -86,8 +87,7 @@ export const rushOf = (servers: number, load: number): PlaygroundRun => {
     delayMs: () => 10,
     msPerSecond: 50,
     face: (lane, snapshot) => (lane === 0 ? null : { text: `${queueOf(lane, snapshot).length}`, detail: "to do" }),
-    strip: (lane, snapshot) =>
-      lane === 0 ? undefined : queueOf(lane, snapshot).map(({ call }) => ({ text: `#${call}`, tone: "blue" })),
+    strip: (lane, snapshot) => (lane === 0 ? undefined : queueCells(lane, snapshot)),
     clients: ["crowd"],
     requests: [{ text: "Start the sale", at: "crowd", move: calls("crowd", "rush"), whyNot }],
   };
