@@ -2,9 +2,10 @@
 //
 // Measures the studio in Chromium: the bytes and time until the first frame, and the frame rate while a lesson plays,
 // and while it pans and zooms through traces of growing length; and the times of an exercise.
+import assert from "node:assert/strict";
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
-import { createWriteStream, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { createWriteStream, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { chromium, type Page } from "playwright-core";
@@ -110,13 +111,18 @@ const secondsOf = async (work: () => Promise<unknown>): Promise<number> => {
   return (performance.now() - start) / 1_000;
 };
 
+const withoutProcesses = `import { defineExercise, findExercise } from "quorate";
+const raft = findExercise("raft")!;
+export default defineExercise({ ...raft, tests: raft.tests.filter(({ stage }) => stage !== "processes") });`;
+
 /** Opens Raft's exercise and checks its starting file. Then it grades a solution, beside the command line. */
 const exerciseTimes = async (page: Page): Promise<readonly Measurement[]> => {
   using studio = await serve();
   const solution = "test/exercises/raft/figure-2.ts";
   const checkUntil = async (selector: string): Promise<void> => {
     await page.getByRole("button", { name: "Check", exact: true }).click();
-    await page.locator(selector).waitFor({ timeout: 600_000 });
+    // A locator would look only twice a second.
+    await page.waitForFunction(`document.querySelector("${selector}")`, undefined, { polling: 20, timeout: 600_000 });
   };
   const editor = await secondsOf(async () => {
     await page.goto(new URL("#exercise/raft", studio.url).href);
@@ -125,11 +131,14 @@ const exerciseTimes = async (page: Page): Promise<readonly Measurement[]> => {
   const counterexample = await secondsOf(() => checkUntil(".counterexample canvas"));
   await page.locator(".cm-content").press("Control+a");
   await page.keyboard.insertText(readFileSync(solution, "utf8"));
-  const inPage = await secondsOf(() => checkUntil(".score[data-state=done]:has-text('100 of 100')"));
+  const inPage = await secondsOf(() => checkUntil(".score[data-state=done]"));
+  assert.match((await page.locator(".score").textContent())!, /^100 of 100/);
+  const exercise = join(folder, "raft.exercise.ts");
+  writeFileSync(exercise, withoutProcesses);
   const command = await secondsOf(async () =>
-    execFileSync(process.execPath, ["dist/cli/main.js", "exercise", "check", solution]),
+    execFileSync(process.execPath, ["dist/cli/main.js", "exercise", "check", solution, "--exercise", exercise]),
   );
-  const beside = `the command line, with its real processes: ${command.toFixed(1)} s; ratio ${(inPage / command).toFixed(2)}`;
+  const beside = `the command line, with the same tests: ${command.toFixed(1)} s; ratio ${(inPage / command).toFixed(2)}`;
   return [
     { what: "studio, the editor of an exercise is usable", measured: editor, unit: "s" },
     { what: "studio, from then to the starting file's counterexample", measured: counterexample, unit: "s" },

@@ -99,6 +99,18 @@ const declarationMaps = {
   },
 };
 
+/**
+ * The bundler puts the docstring of a member of a type literal at the end of the previous line, where editors ignore it.
+ * Moving it to the member's line keeps the lines of the source map.
+ */
+const docstringsInPlace = {
+  name: "docstrings-in-place",
+  generateBundle(_options, files) {
+    for (const file of Object.values(files))
+      if (file.type === "chunk") file.code = file.code.replace(/(?<=[;{]) (\/\*\*.*\*\/)\n( *)/g, "\n$2$1 ");
+  },
+};
+
 const isDeclaration = (name) => /\.d\.ts(\.map)?$/.test(name);
 
 async function bundleTypes() {
@@ -106,7 +118,7 @@ async function bundleTypes() {
     input: inputOf(typedEntries, join(root, ".cache", "types"), ".d.ts"),
     cwd: root,
     external: (id) => isExternal(id) || id === "commander",
-    plugins: [declarationMaps, dts({ dtsInput: true, sourcemap: true, tsconfig: false })],
+    plugins: [declarationMaps, dts({ dtsInput: true, sourcemap: true, tsconfig: false }), docstringsInPlace],
   });
   return (await bundle.write(output)).output;
 }

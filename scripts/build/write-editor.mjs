@@ -43,9 +43,6 @@ function withReferences(folder, prefix, starts, referencesOf) {
 
 const matches = (text, pattern) => [...text.matchAll(pattern)].map(([, name]) => name);
 
-/** The bundler puts the docstring of a member of a type literal after the previous member, where TypeScript ignores it. */
-const withDocstringsInPlace = (text) => text.replace(/(?<=[;{]) (?=\/\*\*.*\*\/$)/gm, "\n");
-
 function declarations(dist) {
   const standard = withReferences(join(compiler, "lib"), "/lib/", ["lib.es2023.d.ts"], (text) =>
     matches(text, /^\/\/\/ <reference lib="(.+)"/gm).map((name) => `lib.${name}`),
@@ -53,7 +50,7 @@ function declarations(dist) {
   const own = withReferences(dist, "/", ["entries/quorate.d.ts", "entries/lab-raft.d.ts"], (text) =>
     matches(text, /^(?:import|export) .*"(\..+)\.js";$/gm),
   );
-  return Object.fromEntries([...standard, ...[...own].map(([path, text]) => [path, withDocstringsInPlace(text)])]);
+  return Object.fromEntries([...standard, ...own]);
 }
 
 /** Needs the bundled declarations in `dist`. */

@@ -99,6 +99,8 @@ describe("the page's compiler", () => {
     ['import "../outside.ts";', "outside the folder"],
     ['import { typo } from "./raft.ts"; typo();', 'raft.ts exports no value "typo"'],
     ["const a = 1; export const f = () => { a = 2; };", 'it assigns to the constant "a"'],
+    ["const a = 1; export const f = (b) => { [b, { a }] = b; };", 'it assigns to the constant "a"'],
+    ["const a = 1; export const f = (b) => { for (a of b); };", 'it assigns to the constant "a"'],
     ['import { protocol } from "./raft.ts"; export const f = () => protocol++;', 'the constant "protocol"'],
     ["export const f = () => { let a; let a; };", "Cannot redeclare"],
     ["export function f() {} function f() {}", '"f" is declared twice'],

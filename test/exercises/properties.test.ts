@@ -142,7 +142,9 @@ const tables: { readonly [exerciseAndTest: string]: WrittenRuns } = {
     ["0!execute:a 0crash 0recover"],
     ["0<elected:1 1<elected:2 2<elected:1", "ElectionSafety: process 0 and process 2 are both elected in term 1"],
     ["0<elected:1.5", "ElectionSafety: process 0 is elected in term 1.5, which is not an integer"],
-    ["0!execute:a 0<apply:a@0.1 0<done:a", "ElectionSafety: process 0 applies a command, but no server"],
+    ["0!execute:a 1<apply:a@0.1 2<apply:a@0.1 0<elected:1 0<apply:a@0.1 0<done:a"],
+    ["0!execute:a 1<apply:a@0.1 2<apply:a@0.1 0crash 0recover 0<apply:a@0.1"],
+    ["0!execute:a 1<apply:a@0.1 2<apply:a@0.1 0<apply:a@0.1 0<done:a", "ElectionSafety: all servers have applied"],
     [
       "0!execute:a 0<elected:1 0<apply:a@0.1 0<done:a 1<apply:a@0.2",
       'StateMachineSafety: as command 1, process 0 applies "a@0.1" and process 1 applies "a@0.2"',

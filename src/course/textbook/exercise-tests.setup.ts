@@ -2,7 +2,7 @@
 import type { Setup } from "../../tools/simulator/index.ts";
 import type { ExerciseTest } from "./exercise.setup.ts";
 
-type Size = Pick<ExerciseTest, "points" | "processes"> & { readonly runs: number };
+export type Size = Pick<ExerciseTest, "points" | "processes"> & { readonly runs: number };
 
 /**
  * Makes each test need all tests of the level before it. A mistake that shows in a simple test thus loses the points

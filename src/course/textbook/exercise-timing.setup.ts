@@ -3,7 +3,7 @@
 // A measurement can still be wrong, so each run draws its time scale, and the task's own is always a candidate.
 import { type AnyBound, activity, type TraceEvent } from "../../model/index.ts";
 import { type Fault, prepare, runOnce, type Setup, scenario } from "../../tools/simulator/index.ts";
-import { noRandomFaults, type Variant } from "./exercise.setup.ts";
+import { onlyPlannedFaults, type Variant } from "./exercise.setup.ts";
 import { peers } from "./exercise-workloads.setup.ts";
 
 const pilotEventsMax = 20_000;
@@ -19,10 +19,10 @@ export const pilotRun = (stack: AnyBound, n: number, seed: number, setup: Partia
       processes: peers(n, stack),
       workload: () => [],
       properties: [],
-      faults: noRandomFaults,
+      ...onlyPlannedFaults,
       patienceMs: 1,
       ...setup,
-      dials: { gstMs: 0, loss: 0, duplication: 0, knobs: "as set", ...setup.dials },
+      dials: { ...onlyPlannedFaults.dials, ...setup.dials },
     }),
   });
   // The time limit for loading a hand-in must not apply to this work.

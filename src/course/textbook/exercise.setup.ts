@@ -22,6 +22,12 @@ export const noRandomFaults: FaultBudget = {
   traitors: 0,
 };
 
+/** Leaves only the faults of a plan, on a network that is otherwise timely. */
+export const onlyPlannedFaults: Required<Pick<Setup, "faults" | "dials">> = {
+  faults: noRandomFaults,
+  dials: { gstMs: 0, loss: 0, duplication: 0, knobs: "as set" },
+};
+
 /** One named test of an exercise. */
 export interface ExerciseTest<Role extends string = string> {
   /** Lower case with hyphens, such as `five-servers`. */

@@ -79,7 +79,7 @@ const call = (s: ClientSpec["state"], io: IO<ClientSpec>, kind: Call["kind"], ke
 
 const shardClient: Module<ClientSpec> = {
   name: "client",
-  source: "MIT 6.5840, lab 5",
+  source: "my solution",
   init: () => ({ owners: [], serial: 0, pending: null }),
   upon: {
     request: {
@@ -178,7 +178,7 @@ const execute = (s: State, io: Io, m: Call): void => {
 
 const shardServer: Module<ServerSpec> = {
   name: "server",
-  source: "MIT 6.5840, lab 5",
+  source: "my solution",
   init: () => ({ known: [], current: { number: 0, owners: [] }, shards: new Map(), missing: new Map(), frozen: [] }),
   upon: {
     request: {

@@ -79,7 +79,7 @@ const begin = (s: ClientSpec["state"], io: IO<ClientSpec>, request: Omit<Request
 
 const shardClient: Module<ClientSpec> = {
   name: "client",
-  source: "DSLabs, lab 4",
+  source: "my solution",
   disk: { id: 0 },
   init: () => ({ owners: [], request: null, attempts: new Map() }),
   upon: {
@@ -202,7 +202,7 @@ const tick = (s: State, io: Io): void => {
 
 const shardServer: Module<ServerSpec> = {
   name: "server",
-  source: "DSLabs, lab 4",
+  source: "my solution",
   init: () => ({
     announced: [],
     logged: [],

@@ -17,8 +17,8 @@ export type ResolvedImport =
   /** `reason` continues the words "FILE cannot be loaded: ". */
   | { readonly kind: "refused"; readonly reason: string };
 
-const handInFilesMax = 32;
-const handInCharactersMax = 1_000_000;
+export const handInFilesMax = 32;
+export const handInCharactersMax = 1_000_000;
 
 /** Why the files of a hand-in are too many or too large, or undefined. */
 export const sizeRefusal = (texts: readonly string[]): string | undefined => {

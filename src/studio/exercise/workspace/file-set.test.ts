@@ -31,6 +31,13 @@ it("the tabs and the download have the files that the hand-in imports, and no ot
   );
 });
 
+it("a downloaded archive opens in another browser", async () => {
+  const handIn = { "key-value.ts": `${solved}import "./lib/ö.ts";`, "lib/ö.ts": "// ö" };
+  const files = fileSetOf();
+  await files.open([packed(assignment, handIn)]);
+  expect(files.texts.value).toEqual(handIn);
+});
+
 const windows = solved.replaceAll("\n", "\r\n");
 
 it.each([
@@ -52,7 +59,9 @@ it("another file keeps its name, or takes that of its exercise", async () => {
 
 it.each([
   ["is larger than 1 MB", new File(["x".repeat(1_000_001)], "huge.ts")],
-  ["is not a text file", packed(assignment, { "key-value.ts": 'import "./a.ts"', "a.ts": "" })],
+  ["is not a text file", new File([new Uint8Array([1, 2, 3])], "picture.ts")],
+  ["is damaged", new File(["PK"], "key-value.zip")],
+  ["key-value.zip is larger", packed(assignment, { "key-value.ts": 'import "./a.ts"', "a.ts": " ".repeat(2e6) })],
   ["is not a hand-in", new File(["# The task"], "key-value.md")],
   ["would both become key-value.ts", new File([starter], "second.ts")],
 ])("no file is opened if one %s", async (reason, file) => {

@@ -1,11 +1,9 @@
 // A hand-in as files on the student's computer.
-import { strToU8, zipSync } from "fflate";
+import { strToU8, type UnzipFileInfo, unzipSync, zipSync } from "fflate";
+import { handInCharactersMax, handInFilesMax } from "../../../course/lab/exercises/hand-in-imports.ts";
 import { declaredExercise } from "../../../course/textbook/exercise.setup.ts";
 import { shownEncoding } from "../../../model/plain/text-encoding.ts";
 import { type Assignment, type Files, mainFileOf, resolveIn } from "./assignment.ts";
-
-const openedBytesMax = 1_000_000;
-const openedFilesMax = 32;
 
 /** Comments and strings match too, so that an import inside them is skipped. */
 const importPattern = /\/\/[^\n]*|\/\*.*?(?:\*\/|$)|\b(?:from|import)[\s(]*["'](\.[^"'\n]*)["']|"[^"\n]*"|'[^'\n]*'/gs;
@@ -34,20 +32,49 @@ export const isFileName = (name: string): boolean =>
 
 export const fileNameRule = 'A name has letters, digits, "-" and "_", and ends in ".ts".';
 
-const textOf = async (file: File): Promise<string> => {
-  if (file.size > openedBytesMax) throw new Error(`${file.name} is larger than 1 MB. Open the .ts files of a hand-in.`);
+const tooMany = `Open at most ${handInFilesMax} files at once.`;
+const tooLarge = (name: string): Error => new Error(`${name} is larger than 1 MB. Open the .ts files of a hand-in.`);
+
+const bytesOf = async (file: File): Promise<Uint8Array> => {
+  if (file.size > handInCharactersMax) throw tooLarge(file.name);
   const buffer = await file.arrayBuffer().catch(() => {
     throw new Error(`${file.name} cannot be read. If it is a folder, open the files in it.`);
   });
-  const bytes = new Uint8Array(buffer);
+  return new Uint8Array(buffer);
+};
+
+/** The files of an archive such as `packed` makes, without the folder that they share. macOS adds hidden ones. */
+const unzipped = (name: string, archive: Uint8Array): readonly (readonly [string, Uint8Array])[] => {
+  let bytes = 0;
+  const filter = (entry: UnzipFileInfo): boolean => {
+    bytes += entry.originalSize;
+    return bytes <= handInCharactersMax && !/\/$|(?:^|\/)\./.test(entry.name);
+  };
+  let entries: [string, Uint8Array][];
+  try {
+    entries = Object.entries(unzipSync(archive, { filter }));
+  } catch {
+    throw new Error(`${name} is damaged, or is not a zip archive. Unpack it, and open its .ts files.`);
+  }
+  if (bytes > handInCharactersMax) throw tooLarge(name);
+  if (entries.length === 0) throw new Error(`${name} is empty. Open the .ts files of a hand-in.`);
+  const [folder = ""] = /^[^/]*\//.exec(entries[0]![0]) ?? [];
+  const shared = entries.every(([path]) => path.startsWith(folder)) ? folder.length : 0;
+  return entries.map(([path, content]) => [path.slice(shared), content]);
+};
+
+const contentsOf = async (file: File): Promise<readonly (readonly [string, Uint8Array])[]> =>
+  /\.zip$/i.test(file.name) ? unzipped(file.name, await bytesOf(file)) : [[file.name, await bytesOf(file)]];
+
+const textOf = (name: string, bytes: Uint8Array): string => {
   const text = new TextDecoder(shownEncoding(bytes) ?? "utf-8").decode(bytes);
   if (/[^\P{Cc}\s]/u.test(text))
-    throw new Error(`${file.name} is not a text file. If it is an archive, unpack it and open its .ts files.`);
+    throw new Error(`${name} is not a text file. Open the .ts files of a hand-in, or their zip archive.`);
   return text.replace(/\r\n?/g, "\n");
 };
 
 /** Browsers and course systems rename files, as in `raft (1).ts`, so the exercise that a file states counts too. */
-const nameOf = (assignment: Assignment, { name }: File, text: string): string => {
+const nameOf = (assignment: Assignment, name: string, text: string): string => {
   const declared = declaredExercise(text);
   if (declared === assignment.name) return mainFileOf(assignment);
   const found = [name, `${declared ?? ""}.ts`].find(isFileName);
@@ -57,11 +84,13 @@ const nameOf = (assignment: Assignment, { name }: File, text: string): string =>
 
 /** The texts of files that the user has chosen, by their names in the workspace. Throws a sentence for the user. */
 export const unpacked = async (assignment: Assignment, chosen: readonly File[]): Promise<Files> => {
-  if (chosen.length > openedFilesMax) throw new Error(`Open at most ${openedFilesMax} files at once.`);
+  if (chosen.length > handInFilesMax) throw new Error(tooMany);
+  const contents = (await Promise.all(chosen.map(contentsOf))).flat();
+  if (contents.length > handInFilesMax) throw new Error(tooMany);
   const texts = new Map<string, string>();
-  for (const file of chosen) {
-    const text = await textOf(file);
-    const name = nameOf(assignment, file, text);
+  for (const [given, bytes] of contents) {
+    const text = textOf(given, bytes);
+    const name = nameOf(assignment, given, text);
     if (texts.has(name)) throw new Error(`Two of these files would both become ${name}. Open only one of them.`);
     texts.set(name, text);
   }

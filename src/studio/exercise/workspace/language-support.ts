@@ -3,6 +3,7 @@ import { type Diagnostic, linter } from "@codemirror/lint";
 import type { Extension } from "@codemirror/state";
 import { hoverTooltip, type Tooltip } from "@codemirror/view";
 import { type Signal, signal } from "@preact/signals";
+import { fetchFile } from "../../course/course-index.ts";
 import type { Calls, Description, Source } from "./worker/messages.ts";
 import { editorFile, WorkerClient } from "./worker-client.ts";
 
@@ -37,10 +38,13 @@ export class LanguageSupport {
   /** A sentence if the language service has failed, and otherwise empty. */
   readonly notice: Signal<string> = signal("");
   readonly #mayImport: readonly string[];
+  readonly #compiled: Promise<unknown>;
   #worker: WorkerClient | undefined;
   #configured: Promise<void> | undefined;
 
-  constructor(mayImport: readonly string[]) {
+  /** The worker starts after `compiled`, so that on few cores it doesn't delay the first check. */
+  constructor(mayImport: readonly string[], compiled: Promise<unknown>) {
+    this.#compiled = compiled;
     this.#mayImport = mayImport;
   }
 
@@ -90,6 +94,7 @@ export class LanguageSupport {
     name: Name,
     ...args: Parameters<Calls[Name]>
   ): Promise<ReturnType<Calls[Name]> | null> {
+    await this.#compiled;
     this.#worker ??= new WorkerClient();
     this.#configured ??= this.#configure(this.#worker);
     await this.#configured;
@@ -105,7 +110,7 @@ export class LanguageSupport {
   /** The page downloads the declarations, because the worker's policy allows no connection. */
   async #configure(worker: WorkerClient): Promise<void> {
     try {
-      const response = await fetch(editorFile("declarations.json"));
+      const response = await fetchFile(editorFile("declarations.json").href);
       await worker.call("configure", await response.text(), this.#mayImport);
     } catch {
       worker.close("its files could not be loaded");

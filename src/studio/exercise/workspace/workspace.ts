@@ -31,7 +31,8 @@ export class Workspace {
     this.#assignment = { name, starter: starter.replace(/\r\n?/g, "\n"), roles, mayImport };
     const files = new FileSet(this.#assignment, this.work);
     this.files = files;
-    this.language = new LanguageSupport(mayImport);
+    // The first compilation in a worker takes ten times as long as later ones.
+    this.language = new LanguageSupport(mayImport, this.compile());
     this.editor = new Editor(
       (file) => this.language.extensions(() => ({ files: files.texts.peek(), file })),
       (file, text) => this.work.write(file, text),
@@ -41,8 +42,6 @@ export class Workspace {
       const [file, texts] = [files.shown.value, files.texts.value];
       untracked(() => this.editor.show(file, texts[file]!));
     });
-    // The first compilation in a worker takes ten times as long as later ones.
-    void this.compile();
   }
 
   async compile(): Promise<Compiled> {

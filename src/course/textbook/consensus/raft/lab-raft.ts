@@ -39,11 +39,9 @@ const adapter: Module<{
   provides: ReplicatedLog;
   uses: { log: ServiceLog<string, string> };
   state: { applied: number };
-  disk: { electedIn: number };
 }> = {
   name: "the lab's Raft",
   source: "Ongaro and Ousterhout 2014, In Search of an Understandable Consensus Algorithm",
-  disk: { electedIn: 0 },
   init: () => ({ applied: 0 }),
   upon: {
     request: {
@@ -64,11 +62,7 @@ const adapter: Module<{
     log: {
       ...logIgnored,
       leadership(_s, io, role, term) {
-        if (role !== "leader") return;
-        // Raft sends entries before its own disk has them, but `elected` waits for the disk. So followers could apply a
-        // command of a leader that was never indicated. Raft's messages do wait for this write.
-        io.disk.electedIn.set(term);
-        io.up.elected(term);
+        if (role === "leader") io.up.elected(term);
       },
       committed(s, io, index, _term, command) {
         s.applied = index;

@@ -5,9 +5,16 @@ import { deposedLeader } from "../../consensus/key-value/exercise/schedules.ts";
 import { timeScaleOf } from "../../consensus/key-value/exercise/time-scale.ts";
 import { workloadOf } from "../../consensus/key-value/exercise/workloads.ts";
 import { protocol } from "../../consensus/raft/lab-raft.ts";
-import { type Exercise, type ExerciseTest, noRandomFaults, type Variant } from "../../exercise.setup.ts";
+import { type Exercise, type ExerciseTest, onlyPlannedFaults, type Variant } from "../../exercise.setup.ts";
 import { defineExercise } from "../../exercise-definition.setup.ts";
-import { allFaultsTest, inLevels, lossTest, partitionsTest, restartsTest } from "../../exercise-tests.setup.ts";
+import {
+  allFaultsTest,
+  inLevels,
+  lossTest,
+  partitionsTest,
+  restartsTest,
+  type Size,
+} from "../../exercise-tests.setup.ts";
 import { stretched } from "../../exercise-timing.setup.ts";
 import { withAgent } from "./agent.ts";
 import { type Cluster, clusterOf, configurationOf, firstPlacement } from "./cluster.ts";
@@ -84,8 +91,6 @@ const setupOf = (stacks: Stacks, test: Pick<ExerciseTest, "stage" | "processes">
   return stretched(setup, Math.max(1, scale));
 };
 
-type Size = Required<Pick<ExerciseTest, "points" | "processes" | "runs">>;
-
 const testOf =
   (stage: ExerciseTest["stage"]) =>
   (name: string, text: string, size: Size, change: Change): ExerciseTest<Role> => {
@@ -98,8 +103,7 @@ const calmTest = testOf("no-faults");
 /** A test whose only faults are those of its schedule. */
 const plannedTest = (name: string, text: string, size: Size, schedule: Schedule): ExerciseTest<Role> =>
   testOf("faults")(name, text, size, (cluster, processes) => ({
-    faults: noRandomFaults,
-    dials: { gstMs: 0, loss: 0, duplication: 0, knobs: "as set" },
+    ...onlyPlannedFaults,
     swarm: (draw) => {
       const { stopsAtMs, ...variant } = schedule(cluster, draw);
       const stopping = (one: Process, node: NodeId): Process =>

@@ -9,16 +9,32 @@ const comparesWithLiteral = 2839;
 
 const isInFunction = (node: ts.Node): boolean => ts.findAncestor(node, ts.isFunctionLike) !== undefined;
 
-/** What an assignment, `++` or `--` changes. */
-const targetOf = (node: ts.Node): ts.Node | undefined => {
+/** Whether an assignment, `++`, `--` or the head of a loop changes `node`, directly or as a part of a pattern. */
+const isChanged = (node: ts.Node): boolean => {
   const { FirstAssignment, LastAssignment, PlusPlusToken, MinusMinusToken } = ts.SyntaxKind;
-  if (ts.isPrefixUnaryExpression(node) || ts.isPostfixUnaryExpression(node))
-    return node.operator === PlusPlusToken || node.operator === MinusMinusToken ? node.operand : undefined;
-  if (!ts.isBinaryExpression(node)) return undefined;
-  return node.operatorToken.kind >= FirstAssignment && node.operatorToken.kind <= LastAssignment
-    ? node.left
-    : undefined;
+  const { parent } = node;
+  if (ts.isPrefixUnaryExpression(parent) || ts.isPostfixUnaryExpression(parent))
+    return parent.operator === PlusPlusToken || parent.operator === MinusMinusToken;
+  if (ts.isForOfStatement(parent) || ts.isForInStatement(parent)) return parent.initializer === node;
+  if (ts.isBinaryExpression(parent))
+    return (
+      parent.left === node &&
+      parent.operatorToken.kind >= FirstAssignment &&
+      parent.operatorToken.kind <= LastAssignment
+    );
+  if (ts.isPropertyAssignment(parent)) return parent.initializer === node && isChanged(parent);
+  if (ts.isShorthandPropertyAssignment(parent)) return parent.name === node && isChanged(parent);
+  const patterns = [
+    ts.isArrayLiteralExpression,
+    ts.isObjectLiteralExpression,
+    ts.isSpreadElement,
+    ts.isSpreadAssignment,
+  ];
+  return [...patterns, ts.isParenthesizedExpression].some((is) => is(parent)) && isChanged(parent);
 };
+
+const variableOf = (name: ts.Identifier, checker: ts.TypeChecker): ts.Symbol | undefined =>
+  checker.getShorthandAssignmentValueSymbol(name.parent) ?? checker.getSymbolAtLocation(name);
 
 const isConstant = ({ flags, valueDeclaration }: ts.Symbol): boolean =>
   (flags & ts.SymbolFlags.Alias) !== 0 ||
@@ -29,8 +45,7 @@ const reasonAgainst = (node: ts.Node, { links }: Unit, checker: ts.TypeChecker):
   const isAwait = ts.isAwaitExpression(node) || node.kind === ts.SyntaxKind.AwaitKeyword;
   if ((isAwait || ts.isReturnStatement(node)) && !isInFunction(node))
     return `it uses ${isAwait ? "await" : "return"} outside a function`;
-  const target = targetOf(node);
-  const assigned = target !== undefined && ts.isIdentifier(target) ? checker.getSymbolAtLocation(target) : undefined;
+  const assigned = ts.isIdentifier(node) && isChanged(node) ? variableOf(node, checker) : undefined;
   if (assigned !== undefined && isConstant(assigned)) return `it assigns to the constant "${assigned.name}"`;
   if (ts.isImportSpecifier(node)) {
     const { text: specifier } = node.parent.parent.parent.moduleSpecifier as ts.StringLiteral;

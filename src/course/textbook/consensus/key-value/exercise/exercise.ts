@@ -1,6 +1,6 @@
 import { type AnyBound, among, type Bound, type Port } from "../../../../../model/index.ts";
 import type { Draw, Setup } from "../../../../../tools/simulator/index.ts";
-import { type Exercise, type ExerciseTest, noRandomFaults, type Variant } from "../../../exercise.setup.ts";
+import { type Exercise, type ExerciseTest, onlyPlannedFaults, type Variant } from "../../../exercise.setup.ts";
 import { defineExercise } from "../../../exercise-definition.setup.ts";
 import {
   allFaultsTest,
@@ -10,6 +10,7 @@ import {
   partitionsTest,
   processesTest,
   restartsTest,
+  type Size,
   sizeTest,
 } from "../../../exercise-tests.setup.ts";
 import { stretched } from "../../../exercise-timing.setup.ts";
@@ -73,8 +74,6 @@ const setupOf = (
   return stretched(setup, Math.max(1, scale));
 };
 
-type Size = Required<Pick<ExerciseTest, "points" | "processes" | "runs">>;
-
 const changedTest = (
   name: string,
   text: string,
@@ -108,8 +107,7 @@ const basicCalls: ExerciseTest<Role> = {
 const planned =
   (schedule: Schedule) =>
   (cast: Cast): Partial<Setup> => ({
-    faults: noRandomFaults,
-    dials: { gstMs: 0, loss: 0, duplication: 0, knobs: "as set" },
+    ...onlyPlannedFaults,
     swarm: (draw) => schedule(cast, draw),
   });
 

@@ -10,16 +10,27 @@ interface Sighting {
   readonly event: number;
 }
 
-export const electionSafety: AnyProperty = property<{ readonly leaders: Map<unknown, Sighting> }>({
+interface Elections {
+  readonly leaders: Map<unknown, Sighting>;
+  /**
+   * Before the first election, the servers that have applied nothing. A leader's indication waits for its disk, but its
+   * entries may leave earlier, so followers may apply them first. Null once a crash may have lost the indication.
+   */
+  idle: Set<NodeId> | null;
+}
+
+export const electionSafety: AnyProperty = property<Elections>({
   id: "ElectionSafety",
   name: "Election safety",
   kind: "safety",
-  text: "At most one server is elected in a term, and a command is applied only after an election.",
-  init: () => ({ leaders: new Map() }),
-  on({ leaders }, observed, report) {
-    const { node, event, args } = observed;
-    if (indicates(observed, "apply") && leaders.size === 0)
-      report.violated(`process ${node} applies a command, but no server has indicated elected(term)`, event);
+  text: "At most one server is elected in a term, and a leader indicates its election before it applies a command.",
+  init: ({ nodes }) => ({ leaders: new Map(), idle: new Set(nodes) }),
+  on(s, observed, report) {
+    const { leaders } = s;
+    const { kind, node, event, args } = observed;
+    if (kind === "crash" || indicates(observed, "elected")) s.idle = null;
+    if (indicates(observed, "apply") && s.idle?.delete(node) === true && s.idle.size === 0)
+      report.violated("all servers have applied a command, but none has indicated elected(term)", event);
     if (!indicates(observed, "elected")) return;
     report.premise();
     const [term] = args;
