@@ -9,7 +9,7 @@ import { type HandInExports, handInScenario, stackOf } from "../../src/course/la
 import { exercises, findExercise } from "../../src/course/lab/exercises/index.ts";
 import { evaluateHandIn, suppliedSpecifiers, toolNames } from "../../src/course/lab/exercises/toolkit.ts";
 import { withoutVariables } from "../../src/course/lab/exercises/without-variables.ts";
-import type { Exercise } from "../../src/course/textbook/exercise.setup.ts";
+import { declaredExercise, type Exercise } from "../../src/course/textbook/exercise.setup.ts";
 import type { Compiled, Files } from "../../src/studio/exercise/workspace/assignment.ts";
 import { compile } from "../../src/studio/exercise/workspace/worker/compile.ts";
 import { LanguageService } from "../../src/studio/exercise/workspace/worker/language-service.ts";
@@ -22,8 +22,14 @@ afterAll(() => rmSync(scratch, { recursive: true }));
 
 const raft = findExercise("raft")!;
 
-const inPage = (exercise: Exercise, files: Files): Compiled =>
-  compile({ ...exercise, mayImport: suppliedSpecifiers(exercise) }, files);
+const inPage = (exercise: Exercise, files: Files): Compiled => {
+  const main = files[`${exercise.name}.ts`]!;
+  const stated = declaredExercise(main) ? main : `${main}\nexport const exercise = "${exercise.name}";`;
+  return compile(
+    { ...exercise, mayImport: suppliedSpecifiers(exercise) },
+    { ...files, [`${exercise.name}.ts`]: stated },
+  );
+};
 
 const accepted = (compiled: Compiled): Extract<Compiled, { kind: "compiled" }> => {
   if (compiled.kind === "refused") throw new Error(`${compiled.place}: ${compiled.sentence}`);
@@ -74,6 +80,10 @@ describe("the page's compiler", () => {
       "an enum and a class",
       "enum E { a = 2 } class C { constructor(public e = E.a) {} } export const protocol = new C().e;",
     ],
+    [
+      "an error's name",
+      'class E extends Error { name = ""; } const e = new Error(); e.name = "a"; export const protocol = e.name;',
+    ],
     ["a variable of the top level", "let calls = 0; export const protocol = ++calls;"],
     [
       "files that import each other",
@@ -119,6 +129,15 @@ describe("the page's compiler", () => {
     await expect(onCommandLine(raft, files)).rejects.toThrow();
   });
 
+  it.each([
+    ['export const exercise = "paxos";', 'it needs the line `export const exercise = "raft";`'],
+    ["require(`./part.ts`);", "the download would lack part.ts"],
+  ])("refuses what the teacher would not get as a hand-in: %s", (text, reason) => {
+    expect(inPage(raft, { "raft.ts": text, "part.ts": "" })).toMatchObject({
+      sentence: expect.stringContaining(reason),
+    });
+  });
+
   /** The place of the innermost frame of the hand-in. */
   const placeOfError = (files: Files, loop?: () => void): string | null | undefined => {
     try {
@@ -131,7 +150,10 @@ describe("the page's compiler", () => {
 
   it("maps an error to its line in an imported file, and lists only the linked files", () => {
     const part = "/* a\n */\ninterface I {\n}\nconst text = `\n`;\nexport const f = (): void => {\n\n  null!.x;\n};";
-    const files = { "raft.ts": 'import { f } from "./part.ts";\nf();', "part.ts": part };
+    const files = {
+      "raft.ts": 'import { f } from "./part.ts";\nf();\nexport const exercise = "raft";',
+      "part.ts": part,
+    };
     expect(placeOfError(files)).toBe("part.ts:9");
     expect(accepted(inPage(raft, { ...files, "other.ts": "(" })).files).toEqual(files);
   });

@@ -39,12 +39,14 @@ it.each(exercises.map(({ name }) => name))(
   },
 );
 
-it("a task's chapter is in the page", async () => {
+it("a task's chapter and the guide are in the page", async () => {
   const page = await open(urlOf("exercise/key-value"));
   await page.locator(".task-text", { hasText: "The tab “Chapter” explains" }).waitFor();
   await press(page, "Chapter");
   await page.getByRole("heading", { name: "Retries and sessions" }).waitFor();
   expect(await page.locator(".task-text").textContent()).not.toContain("npx");
+  await press(page, "Guide");
+  await page.getByRole("heading", { name: "The module" }).waitFor();
 });
 
 it("a counterexample plays, shows only the student's variables, and leads to the handler of a step", async () => {
@@ -59,7 +61,11 @@ it("a counterexample plays, shows only the student's variables, and leads to the
   const line = lineOf(exercises.find(({ name }) => name === "raft")!.starter, "election(_s, io)");
   await page.locator(".handler", { hasText: `election in raft.ts:${line}` }).waitFor();
   expect(await page.locator(".marked-line").first().textContent()).toContain("election(_s, io)");
-  expect(await page.locator(".states tbody th").allTextContents()).toEqual(["role raft", "log raft on disk"]);
+  expect(await page.locator(".states tbody th").allTextContents()).toEqual([
+    "role raft",
+    "log raft on disk",
+    "term raft on disk",
+  ]);
   expect(await seriousFindings(page)).toEqual([]);
 });
 
@@ -105,7 +111,14 @@ it.each([
   ],
   ["a loop at the top level", `while (true) {}\n${eager}`, /cannot be loaded.*does not end.*broadcast.ts:1/],
   ["a clock", inHandler("new Date();"), /Date is not available/],
-  ["the network", inHandler('fetch("/reached");'), /fetch is not/],
+  ["the network", inHandler('fetch("/reached");'), /fetch is not defined/],
+  ["a global of the worker", inHandler("io.note(String(self));"), new RegExp(`self is not defined.*ts:${added}`)],
+  [
+    "a method that the site's Node lacks",
+    inHandler(`new Set().${"union" in Set.prototype ? "newer" : "union"}(s.seen);`),
+    /is not a function/,
+  ],
+  ["a replaced method", `Array.prototype.copyWithin = () => [];\n${eager}`, /global object/],
   ["a change of a global object", `Object.assign(Array.prototype, { last: 1 });\n${eager}`, /global object/],
 ])("%s fails the first test with a sentence", async (_, text, sentence) => {
   const page = await openBroadcast();

@@ -29,13 +29,24 @@ const setUp = `"use strict"; ({ time, chance, timers }, clone, outer) => {
         return isInstance.call(this, value) || (this === globalThis[twin.name] && value instanceof twin);
       },
     });
+  // If these were frozen values, an error could not get its own by assignment.
+  for (const { prototype } of [Error, RangeError, TypeError])
+    for (const key of ["name", "message"]) {
+      const usual = prototype[key];
+      Object.defineProperty(prototype, key, {
+        get: () => usual,
+        set(value) {
+          Object.defineProperty(this, key, { value, writable: true, enumerable: true, configurable: true });
+        },
+      });
+    }
   const seen = new Set();
   const freeze = (value) => {
     if (Object(value) !== value || seen.has(value)) return;
     seen.add(value);
     Object.freeze(value);
     freeze(Object.getPrototypeOf(value));
-    for (const key of Reflect.ownKeys(value)) freeze(Object.getOwnPropertyDescriptor(value, key).value);
+    for (const key of Reflect.ownKeys(value)) Object.values(Object.getOwnPropertyDescriptor(value, key)).forEach(freeze);
   };
   freeze(globalThis);
 }`;

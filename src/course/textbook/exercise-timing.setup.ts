@@ -38,9 +38,10 @@ const withTimes = <T extends object>(value: T, names: readonly string[], factor:
 });
 
 const stretchedVariant = (variant: Variant, factor: number): Variant => {
-  const { workload, plan, dials } = variant;
+  const { processes, workload, plan, dials } = variant;
   return {
     ...withTimes(variant, ["windowMs"], factor),
+    ...(processes && { processes: processes.map((one) => withTimes(one, ["leavesAtMs"], factor)) }),
     ...(plan && { plan: plan.map((fault): Fault => withTimes(fault, ["at", "until", "recoverAt"], factor)) }),
     ...(dials && { dials: withTimes(dials, ["gstMs", "chaosDelayMsMax", "copyDelayMsMax"], factor) }),
     ...(workload && {

@@ -109,7 +109,7 @@ export type IO<S extends Spec> = {
   readonly self: NodeId;
   /** The processes in this module's group, including itself, ascending. */
   readonly nodes: readonly NodeId[];
-  /** A number that differs after each restart of this process. */
+  /** A number that is higher after each restart of this process. */
   readonly incarnation: number;
   /**
    * The module's records and logs, by name. A type whose only field is `log` declares a log. A type with a field `log`

@@ -77,7 +77,7 @@ export const sharedAt = (
   { blueprint: top }: Program,
   wanted: string,
   all: readonly NodeId[],
-  self: NodeId,
+  self: NodeId = all[0]!,
 ): (Group & { readonly blueprint: Extract<Blueprint, { readonly kind: "shared" }> }) | undefined => {
   const walk = (blueprint: Blueprint, path: string, group: Group): ReturnType<typeof sharedAt> => {
     if (blueprint.kind === "network") return undefined;

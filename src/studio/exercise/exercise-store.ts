@@ -10,7 +10,7 @@ import { SandboxedWorker } from "./sandbox/sandboxed-worker.ts";
 import type { ShownExercise } from "./shown-exercise.ts";
 import { Workspace } from "./workspace/workspace.ts";
 
-export const tabs = ["Task", "Chapter", "Tests", "Counterexample", "Playground"] as const;
+export const tabs = ["Task", "Chapter", "Guide", "Tests", "Counterexample", "Playground"] as const;
 
 interface Version {
   readonly version: number;
@@ -110,9 +110,8 @@ export class ExerciseStore {
         throw new Error(place === undefined ? sentence : `${sentence} See ${place}.`);
       }
       if (this.#isClosed) return;
-      const { code, sourceLines, files } = compiled;
-      const { name: exercise, mayImport } = this.exercise;
-      const supplied = mayImport.filter((one) => code.includes(`require("${one}")`));
+      const { code, sourceLines, files, supplied } = compiled;
+      const { name: exercise } = this.exercise;
       simulator = new Simulator(() => new SandboxedWorker(script, { exercise, code, supplied, sourceLines }));
       const imports = { files: Object.keys(files).filter((name) => name !== `${exercise}.ts`), supplied };
       await work(simulator, { version, imports, hint: variableHint(new Map(Object.entries(files))) });

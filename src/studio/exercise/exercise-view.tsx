@@ -2,7 +2,6 @@ import type { JSX } from "preact";
 import { useEffect, useMemo } from "preact/hooks";
 import { lessonHash } from "../page/address.ts";
 import { Button } from "../page/controls.tsx";
-import { frontPageUrl } from "../page/front-page-url.ts";
 import { PlaygroundView } from "../playground/playground-view.tsx";
 import { CounterexampleView } from "./counterexample-view.tsx";
 import { ExerciseStore, tabs } from "./exercise-store.ts";
@@ -13,13 +12,13 @@ import { type ExerciseProps, WithPlaces } from "./with-places.tsx";
 import { WorkspaceView } from "./workspace/workspace-view.tsx";
 
 const Task = ({ store: { exercise } }: ExerciseProps): JSX.Element => {
-  const [{ lesson, task }, site] = [exercise, frontPageUrl()];
+  const { lesson, task } = exercise;
   return (
     <>
       <p class="about">
-        Complete the file in the editor, and press “Check”. Hold the pointer over a name to read what it does.{" "}
-        {lesson && <a href={lessonHash({ id: lesson.id, mode: "page" })}>The lesson: {lesson.title}.</a>}{" "}
-        {site && <a href={`${site}docs/verify/writing-a-protocol.html`}>The guide to modules, timers and disks.</a>}
+        Complete the file in the editor, and press “Check”. Hold the pointer over a name to read what it does. The tab
+        “Guide” explains modules, timers and disks.{" "}
+        {lesson && <a href={lessonHash({ id: lesson.id, mode: "page" })}>The lesson: {lesson.title}.</a>}
       </p>
       <TaskView markdown={task} />
     </>
@@ -46,7 +45,9 @@ const Playground = ({ store }: ExerciseProps): JSX.Element => {
 
 const Chapter = ({ store }: ExerciseProps): JSX.Element => <TaskView markdown={store.exercise.chapter!} />;
 
-const panels = { Task, Chapter, Tests: TestList, Counterexample: CounterexampleView, Playground };
+const Guide = ({ store }: ExerciseProps): JSX.Element => <TaskView markdown={store.exercise.guide} />;
+
+const panels = { Task, Chapter, Guide, Tests: TestList, Counterexample: CounterexampleView, Playground };
 
 const CheckButton = ({ store }: ExerciseProps): JSX.Element => {
   const checking = store.checking.value?.subject;

@@ -10,6 +10,8 @@ export interface ShownExercise {
   readonly lesson: { readonly id: string; readonly title: string } | undefined;
   /** Markdown, with the model, the properties, the tests and the rules. */
   readonly task: string;
+  /** Markdown: how to write a module. */
+  readonly guide: string;
   /** The page of the manual that prepares it, in Markdown. */
   readonly chapter: string | undefined;
   readonly starter: string;

@@ -43,6 +43,19 @@ export const cases: Cases = {
   ],
   mistakes: [
     {
+      name: "skips a command that its log already has",
+      of: "figure-2.ts",
+      replaces: [
+        [
+          "io.disk.log.append({ term: io.disk.term.value, command });",
+          `const own = Array.from({ length: io.disk.log.end }, (_, at) => io.disk.log.at(at));
+          if (own.every((entry) => entry.command !== command)) io.disk.log.append({ term: io.disk.term.value, command });`,
+        ],
+      ],
+      test: "stable-leader",
+      property: "Progress",
+    },
+    {
       name: "starts its heartbeats only with the first entry",
       of: "figure-2.ts",
       replaces: [["io.up.elected(io.disk.term.value);\n  heartbeat(s, io);", "io.up.elected(io.disk.term.value);"]],

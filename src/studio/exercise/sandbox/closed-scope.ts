@@ -1,4 +1,5 @@
 /* Gives a hand-in only the language's own globals, like the closed realm of the command line. */
+import { builtInsOf, type Language } from "../../../course/lab/exercises/language.ts";
 import type { TopLevel } from "../../../course/lab/exercises/toolkit.ts";
 import { remedies } from "../../../tools/searches/remedies.ts";
 
@@ -6,12 +7,6 @@ declare const importScripts: (url: string) => void;
 
 /** The name of a compiled hand-in in stack traces. */
 export const scriptName = "compiled-hand-in";
-
-const language = `AggregateError Array ArrayBuffer Atomics BigInt BigInt64Array BigUint64Array Boolean DataView Error
-  EvalError FinalizationRegistry Float32Array Float64Array Function Int8Array Int16Array Int32Array Intl Iterator JSON Map
-  Math Number Object Promise Proxy RangeError ReferenceError Reflect RegExp Set String Symbol SyntaxError TypeError
-  URIError Uint8Array Uint8ClampedArray Uint16Array Uint32Array WeakMap WeakRef WeakSet decodeURI decodeURIComponent
-  encodeURI encodeURIComponent escape isFinite isNaN parseFloat parseInt unescape Infinity NaN undefined`.split(/\s+/);
 
 const refusal = (name: string, remedy: string): (() => never) =>
   // A class call needs a function that is no arrow.
@@ -22,7 +17,7 @@ const refusal = (name: string, remedy: string): (() => never) =>
 const timers = ["setTimeout", "setInterval", "setImmediate", "queueMicrotask"];
 
 /** What a hand-in sees in place of some globals. */
-const standIns = (): { readonly [name: string]: unknown } => {
+const standIns = (language: readonly string[]): { readonly [name: string]: unknown } => {
   const math = Object.getOwnPropertyNames(Math).map((name) => [name, Reflect.get(Math, name)]);
   const own = {
     ...Object.fromEntries(timers.map((name) => [name, refusal(name, remedies.timers)])),
@@ -37,30 +32,62 @@ const standIns = (): { readonly [name: string]: unknown } => {
 };
 
 /** The worker's other globals, such as `fetch` and `self`. */
-const hostNames = (): readonly string[] => {
+const hostNames = (language: readonly string[]): readonly string[] => {
   const names: string[] = [];
   for (let holder = globalThis; holder !== Object.prototype; holder = Object.getPrototypeOf(holder))
     names.push(...Object.getOwnPropertyNames(holder));
-  return names.filter((name) => /^[A-Za-z_]\w*$/.test(name) && name !== "eval" && !language.includes(name));
+  return names.filter((name) => /^[A-Za-z_]\w*$/.test(name) && !language.includes(name));
 };
 
-/** Runs the expression of a hand-in's top level, in which the call `$loop()` begins every loop body. */
-export const topLevelOf = (code: string, onLoop: () => void): TopLevel => {
-  const given: { readonly [name: string]: unknown } = { ...standIns(), $loop: Object.freeze(() => onLoop()) };
-  const names = [...new Set([...Object.keys(given), ...hostNames()])];
-  // The code starts on the first line, so that its lines keep their numbers. The sandbox's policy forbids `eval`.
-  const text = `"use strict"; self.$handIn = (${names}) => (${code}\n);\n//# sourceURL=${scriptName}`;
-  importScripts(URL.createObjectURL(new Blob([text], { type: "text/javascript" })));
-  const handIn: (...values: readonly unknown[]) => TopLevel = Reflect.get(globalThis, "$handIn");
-  Reflect.deleteProperty(globalThis, "$handIn");
-  return handIn(...names.map((name) => given[name]));
+const methodOf = (holder: object, key: PropertyKey): unknown => {
+  const { value } = Object.getOwnPropertyDescriptor(holder, key)!;
+  return typeof value === "function" ? value : undefined;
 };
 
-const sharedObjects = language
-  .map((name) => Object(Reflect.get(globalThis, name)))
-  .flatMap((one): readonly object[] => (one.prototype ? [one, one.prototype] : [one]));
-const propertyCount = (): number => sharedObjects.reduce((sum, one) => sum + Reflect.ownKeys(one).length, 0);
-const propertyCountAtStart = propertyCount();
+/** The worker's realm, reduced to the language of the Node that has made the site. */
+export class ClosedScope {
+  readonly #globals: readonly string[];
+  readonly #builtIns: ReadonlyMap<string, object>;
+  readonly #methodsAtStart: readonly unknown[];
+  #hidden: readonly string[] = [];
 
-/** The command line freezes the language's objects. Here the simulator shares them, and freezing would slow it down. */
-export const hasChangedGlobals = (): boolean => propertyCount() !== propertyCountAtStart;
+  constructor(language: Language) {
+    this.#globals = Object.keys(language).filter((name) => !name.includes("."));
+    this.#builtIns = builtInsOf(globalThis, this.#globals);
+    for (const [name, builtIn] of this.#builtIns)
+      for (const key of Object.getOwnPropertyNames(builtIn))
+        if (language[name]?.includes(key) === false && methodOf(builtIn, key) !== undefined)
+          Reflect.deleteProperty(builtIn, key);
+    this.#methodsAtStart = this.#methods();
+  }
+
+  /** The command line freezes the language's objects. Here the simulator shares them, and freezing would slow it down. */
+  get hasChanged(): boolean {
+    const [now, before] = [this.#methods(), this.#methodsAtStart];
+    return now.length !== before.length || now.some((method, at) => method !== before[at]);
+  }
+
+  /** Runs the expression of a hand-in's top level, in which the call `$loop()` begins every loop body. */
+  topLevelOf(code: string, onLoop: () => void): TopLevel {
+    const given = { ...standIns(this.#globals), $loop: Object.freeze(() => onLoop()) };
+    this.#hidden = [...new Set(hostNames(this.#globals))].filter((name) => !Object.hasOwn(given, name));
+    // The code starts on the first line, so that its lines keep their numbers. The sandbox's policy forbids `eval`. The
+    // declaration after `return` is never reached, so any use of the worker's globals throws.
+    const body = `{ return (${code}\n); let ${this.#hidden}; }`;
+    const text = `"use strict"; self.$handIn = (${Object.keys(given)}) => ${body};\n//# sourceURL=${scriptName}`;
+    importScripts(URL.createObjectURL(new Blob([text], { type: "text/javascript" })));
+    const handIn: (...values: readonly unknown[]) => TopLevel = Reflect.get(globalThis, "$handIn");
+    Reflect.deleteProperty(globalThis, "$handIn");
+    return handIn(...Object.values(given));
+  }
+
+  /** The message of an error as on the command line, where the worker's globals don't exist. */
+  reworded(message: string): string {
+    const name = /'(\w+)' before initialization/.exec(message)?.[1];
+    return name !== undefined && this.#hidden.includes(name) ? `${name} is not defined` : message;
+  }
+
+  #methods(): readonly unknown[] {
+    return [...this.#builtIns.values()].flatMap((one) => Reflect.ownKeys(one).map((key) => methodOf(one, key)));
+  }
+}

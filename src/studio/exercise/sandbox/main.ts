@@ -1,5 +1,6 @@
 // The program of the sandboxed worker. `quorate studio` joins it with an exercise into one script.
 
+import type { Language } from "../../../course/lab/exercises/language.ts";
 import type { Exercise } from "../../../course/textbook/exercise.setup.ts";
 import { playClip } from "../../../tools/lesson-engine/playground/play-clip.ts";
 import { shownPlayground } from "../../../tools/lesson-engine/playground/venue.ts";
@@ -19,7 +20,7 @@ import type {
   Reply,
   RunQuestions,
 } from "../../engine/worker-messages.ts";
-import { hasChangedGlobals } from "./closed-scope.ts";
+import { ClosedScope } from "./closed-scope.ts";
 import { handInVenue } from "./hand-in-playground.ts";
 import { RunningHandIn } from "./running-hand-in.ts";
 import type { HandInCode } from "./sandboxed-worker.ts";
@@ -48,12 +49,13 @@ const once = <Value>(make: () => Value): (() => Value) => {
 const answersFor = (
   exercise: Exercise,
   source: HandInCode,
+  scope: ClosedScope,
   onCall: () => void,
 ): Answers<keyof RunQuestions | keyof HandInQuestions> => {
   const pulse = new Int32Array(pulseWords);
   // Each further run, and each attempt to shrink, would loop again.
   const onEndlessLoop = (): void => void pulse.fill(1, pulseStop, pulseStop + 1);
-  const handIn = once(() => new RunningHandIn(exercise, source, { onCall, onEndlessLoop }));
+  const handIn = once(() => new RunningHandIn(exercise, source, scope, { onCall, onEndlessLoop }));
   const venue = once(() => handInVenue(exercise, handIn().scenario));
   let shown: Prepared | undefined;
   const runs = new RunEngine("page", () => performance.now(), {
@@ -67,7 +69,7 @@ const answersFor = (
     try {
       const [{ loaded }, site] = [handIn(), { pulse: pulse.fill(0), note: () => {} }];
       const report = task.kind === "run" ? searchRuns(loaded, task, site) : searchStates(loaded, task, site);
-      if (hasChangedGlobals()) throw new UsageError("it changes a global object: keep all data in the state `s`.");
+      if (scope.hasChanged) throw new UsageError("it changes a global object: keep all data in the state `s`.");
       // A search that a loop has stopped must not pass, even if the hand-in has caught the error.
       if (pulse[pulseStop] !== 0 && report.verdicts.every(({ verdict }) => verdict !== "violated"))
         throw new UsageError("a step does not end: one of its loops was stopped.");
@@ -87,9 +89,14 @@ const answersFor = (
 };
 
 /** Serves one hand-in. `own` has the exports of a teacher's file, or is empty. */
-export const serveHandIn = (own: { readonly default?: unknown }): void => {
+export const serveHandIn = (own: { readonly default?: unknown }, language: Language): void => {
+  const scope = new ClosedScope(language);
   const start = ({ data, ports: [port] }: MessageEvent<HandInCode>): void => {
-    answerQuestions(port!, answersFor(exerciseIn(own, data.exercise), data, heartbeatsOn(port!)), messageWithLine);
+    answerQuestions(
+      port!,
+      answersFor(exerciseIn(own, data.exercise), data, scope, heartbeatsOn(port!)),
+      messageWithLine,
+    );
     port!.start();
   };
   addEventListener("message", start, { once: true });

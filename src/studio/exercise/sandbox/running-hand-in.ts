@@ -8,7 +8,7 @@ import type { Loaded } from "../../../tools/searches/loaded.ts";
 import { messageWithLine } from "../../../tools/simulator/engine/exception-text.ts";
 import { type AnyScenario, type Scenario, UsageError } from "../../../tools/simulator/index.ts";
 import type { StepHandler } from "../../engine/worker-messages.ts";
-import { scriptName, topLevelOf } from "./closed-scope.ts";
+import { type ClosedScope, scriptName } from "./closed-scope.ts";
 import type { HandInCode } from "./sandboxed-worker.ts";
 
 /** A page can't pause a worker to see where it loops. So a handler may run its loops only this often. */
@@ -27,11 +27,13 @@ interface Observer {
 export class RunningHandIn {
   readonly loaded: Loaded;
   readonly #source: HandInCode;
+  readonly #scope: ClosedScope;
   #iterations = 0;
   #called: (readonly [name: string, handler: unknown])[] | undefined;
 
   /** Throws UsageError if the top level throws, or lacks a stack. */
-  constructor(exercise: Exercise, source: HandInCode, observer: Observer) {
+  constructor(exercise: Exercise, source: HandInCode, scope: ClosedScope, observer: Observer) {
+    this.#scope = scope;
     this.#source = source;
     const onLoop = (): void => {
       if (++this.#iterations <= iterationsMax) return;
@@ -43,7 +45,7 @@ export class RunningHandIn {
       this.#called?.push([name, handler]);
     };
     try {
-      const topLevel = topLevelOf(source.code, onLoop);
+      const topLevel = scope.topLevelOf(source.code, onLoop);
       const imported = onlySupplying(exercise, source.supplied);
       const create = (role: string) => () => {
         this.#iterations = 0;
@@ -102,8 +104,9 @@ export class RunningHandIn {
       const place = this.#source.sourceLines[Number(line) - 1];
       return place == null ? frame : `${place}:1`;
     };
-    if (isError(thrown) && typeof thrown.stack === "string")
-      Reflect.set(thrown, "stack", thrown.stack.replace(new RegExp(`${scriptName}:(\\d+):\\d+`, "g"), placeOf));
+    if (!isError(thrown) || typeof thrown.stack !== "string") return thrown;
+    Reflect.set(thrown, "stack", thrown.stack.replace(new RegExp(`${scriptName}:(\\d+):\\d+`, "g"), placeOf));
+    Reflect.set(thrown, "message", this.#scope.reworded(thrown.message));
     return thrown;
   };
 }

@@ -25,6 +25,8 @@ export type Compiled =
       readonly sourceLines: readonly (string | null)[];
       /** The files that were linked. */
       readonly files: Files;
+      /** The specifiers of `mayImport` that they import. */
+      readonly supplied: readonly string[];
     }
   | { readonly kind: "refused"; readonly sentence: string; readonly place?: string };
 
@@ -38,3 +40,18 @@ export const resolveIn = (assignment: Assignment, files: Files, importer: string
     { main: mainFileOf(assignment), textOf: (name) => files[name] },
     { name: assignment.name, mayImport: Object.fromEntries(assignment.mayImport.map((supplied) => [supplied, {}])) },
   );
+
+/** Comments and strings match too, so that an import inside them is skipped. */
+const importPattern =
+  /\/\/[^\n]*|\/\*.*?(?:\*\/|$)|\b(?:from|import|require)[\s(]*["'](\.[^"'\n]*)["']|"[^"\n]*"|'[^'\n]*'/gs;
+
+/** The exercise's file and all that it imports, even for types only. Syntax errors don't hide an import. */
+export const handInNames = (assignment: Assignment, files: Files): readonly string[] => {
+  const names = new Set([mainFileOf(assignment)]);
+  for (const name of names)
+    for (const [, specifier] of files[name]!.matchAll(importPattern)) {
+      const found = specifier === undefined ? undefined : resolveIn(assignment, files, name, specifier);
+      if (found?.kind === "file") names.add(found.name);
+    }
+  return [...names];
+};

@@ -1,6 +1,6 @@
 import { batch, computed, type ReadonlySignal, type Signal, signal } from "@preact/signals";
-import { type Assignment, type Files, mainFileOf } from "./assignment.ts";
-import { fileNameRule, handInNames, isFileName, unpacked } from "./hand-in-files.ts";
+import { type Assignment, type Files, handInNames, mainFileOf } from "./assignment.ts";
+import { fileNameRule, isFileName, unpacked } from "./hand-in-files.ts";
 import type { SavedWork } from "./saved-work.ts";
 
 /** An action that would lose text, and waits for the student's consent. */

@@ -3,21 +3,7 @@ import { strToU8, type UnzipFileInfo, unzipSync, zipSync } from "fflate";
 import { handInCharactersMax, handInFilesMax } from "../../../course/lab/exercises/hand-in-imports.ts";
 import { declaredExercise } from "../../../course/textbook/exercise.setup.ts";
 import { shownEncoding } from "../../../model/plain/text-encoding.ts";
-import { type Assignment, type Files, mainFileOf, resolveIn } from "./assignment.ts";
-
-/** Comments and strings match too, so that an import inside them is skipped. */
-const importPattern = /\/\/[^\n]*|\/\*.*?(?:\*\/|$)|\b(?:from|import)[\s(]*["'](\.[^"'\n]*)["']|"[^"\n]*"|'[^'\n]*'/gs;
-
-/** The exercise's file and all that it imports, even for types only. Syntax errors don't hide an import. */
-export const handInNames = (assignment: Assignment, files: Files): readonly string[] => {
-  const names = new Set([mainFileOf(assignment)]);
-  for (const name of names)
-    for (const [, specifier] of files[name]!.matchAll(importPattern)) {
-      const found = specifier === undefined ? undefined : resolveIn(assignment, files, name, specifier);
-      if (found?.kind === "file") names.add(found.name);
-    }
-  return [...names];
-};
+import { type Assignment, type Files, handInNames, mainFileOf } from "./assignment.ts";
 
 /** The file to download: the exercise's file, or a zip archive with one folder if the hand-in has several files. */
 export const packed = (assignment: Assignment, files: Files): File => {

@@ -2,10 +2,12 @@
 import { readFileSync, realpathSync } from "node:fs";
 import { basename } from "node:path";
 import { fileURLToPath } from "node:url";
+import { runInNewContext } from "node:vm";
 import type { Plugin } from "esbuild";
 import { handInText } from "../../../../course/hand-ins/hand-in-text.ts";
 import { loadExercise } from "../../../../course/hand-ins/load-exercise.ts";
 import { exercises } from "../../../../course/lab/exercises/index.ts";
+import { languageOf } from "../../../../course/lab/exercises/language.ts";
 import { suppliedSpecifiers } from "../../../../course/lab/exercises/toolkit.ts";
 import { lessons } from "../../../../course/lab/syllabus/lessons.ts";
 import { declaredExercise, type Exercise } from "../../../../course/textbook/exercise.setup.ts";
@@ -35,11 +37,13 @@ const loadOwn = async (path: string): Promise<OwnExercise> => {
   // A file that only exports the starting text has that line too, but within a string.
   const isSolution = (input: string): boolean => {
     const text = handInText(input).replace(/`(?:[^`\\]|\\.)*`/gs, "");
-    return input !== realpathSync(path) && declaredExercise(text) === exercise.name;
+    return input !== realpathSync(path) && declaredExercise(text) !== undefined;
   };
   const solution = inputs.find(isSolution);
   if (solution !== undefined)
-    throw usage(`${path} imports the solution ${basename(solution)}, which students could read: remove that import.`);
+    throw usage(
+      `${path} imports the solution ${basename(solution)}, which students could read: remove that import, or else its line \`export const exercise\`.`,
+    );
   return { exercise, code };
 };
 
@@ -72,8 +76,8 @@ const importOf = (names: string, path: string): string => `import ${names} from 
 /** A frame without an origin can't import modules from a static host, so the sandbox gets one script. */
 const sandboxScript = async (ownCode?: string): Promise<string> => {
   const main = importOf("{ serveHandIn }", "./studio/exercise/sandbox/main.js");
-  const contents =
-    ownCode === undefined ? `${main} serveHandIn({});` : `${main} ${importOf("* as own", "own")} serveHandIn(own);`;
+  const own = ownCode === undefined ? "const own = {};" : importOf("* as own", "own");
+  const contents = `${main} ${own} serveHandIn(own, ${JSON.stringify(languageOf(runInNewContext("globalThis")))});`;
   const { outputFiles } = await withEsbuild(({ build }) =>
     build({
       stdin: { contents, resolveDir: fileURLToPath(builtFile("")) },
@@ -97,13 +101,19 @@ const scriptPathOf = (name?: string): string => (name === undefined ? "sandbox/c
 /** A task of the course names its chapter by the path in this package, which a student in a browser doesn't have. */
 const chapterPattern = /`(docs\/learn\/[a-z-]+\.md)`/;
 
+const pageOf = (path: string): string => readFileSync(new URL(path, manifestUrl), "utf8");
+
+/** The part of the manual that a student needs for a first protocol. */
+const guide = (): string =>
+  /^## Ports and messages$.*?(?=^## The stack$)/ms.exec(pageOf("docs/verify/writing-a-protocol.md"))![0];
+
 const textsOf = (exercise: Exercise, isOwn: boolean): { task: string; chapter?: string } => {
   const task = taskSections(exercise, "try another seed");
   const path = isOwn ? undefined : chapterPattern.exec(task)?.[1];
   if (path === undefined) return { task };
   return {
     task: task.replace(chapterPattern, "The tab “Chapter”"),
-    chapter: readFileSync(new URL(path, manifestUrl), "utf8").replace(/^```sh\nnpx quorate exercise .*?^```\n/ms, ""),
+    chapter: pageOf(path).replace(/^```sh\n.*?^```\n/gms, ""),
   };
 };
 
@@ -115,6 +125,7 @@ const shown = (exercise: Exercise, isOwn: boolean, known: readonly Titled[]): ob
     ...{ name, title, isOwn, starter, roles, tests },
     lesson: lesson && { id: lesson.id, title: lesson.title },
     ...textsOf(exercise, isOwn),
+    guide: guide(),
     mayImport: suppliedSpecifiers(exercise),
     script: scriptPathOf(isOwn ? name : undefined),
   };

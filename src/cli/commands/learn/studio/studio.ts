@@ -185,6 +185,8 @@ const serveStudio = async ({ hash, ...files }: Start, { port, json }: StudioFlag
   const address = hash === "" ? url : `${url}#${hash}`;
   if (json === true) printJson({ url: address });
   else print(`The studio is at ${address}\nStop it with Ctrl-C.`);
+  if (json !== true && port === undefined && new URL(url).port !== `${studioPort}`)
+    print(`Port ${studioPort} is in use. Browsers save progress and files for each port.`);
   await stop.received;
   server.closeAllConnections();
   server.close();

@@ -66,6 +66,8 @@ const agent = (first: Configuration): Module<Spec> => ({
   disk: { orders: [], ready: 1 },
   init: () => ({ awaitsFinish: false }),
   start(_s, io) {
+    // A crash may have kept the write and lost the indication.
+    if (io.disk.ready.value > 1) io.up.ready(io.disk.ready.value);
     io.store(0).configure(first);
     for (const order of io.disk.orders.value) carryOut(io, order);
   },

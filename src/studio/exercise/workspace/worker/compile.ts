@@ -1,7 +1,8 @@
 // Compiles a hand-in in the page. The command line's compiler is src/course/hand-ins/compile-hand-in.ts.
 import ts from "typescript";
 import { sizeRefusal } from "../../../../course/lab/exercises/hand-in-imports.ts";
-import { type Assignment, type Compiled, type Files, mainFileOf, resolveIn } from "../assignment.ts";
+import { declaredExercise } from "../../../../course/textbook/exercise.setup.ts";
+import { type Assignment, type Compiled, type Files, handInNames, mainFileOf, resolveIn } from "../assignment.ts";
 import { HandInError } from "../hand-in-error.ts";
 import { refuseEarlyErrors } from "./early-errors.ts";
 import { guardLoops, hoistVariables } from "./transformers.ts";
@@ -22,6 +23,7 @@ const specifierOf = (node: ts.Node): ts.Node | undefined => {
 /** The exercise's file, followed by the files that it imports. */
 const unitsOf = (assignment: Assignment, files: Files): readonly Unit[] => {
   const names = new Set([mainFileOf(assignment)]);
+  const downloaded = handInNames(assignment, files);
   const units: Unit[] = [];
   for (const name of names) {
     const excess = sizeRefusal([...names].map((one) => files[one]!));
@@ -31,8 +33,14 @@ const unitsOf = (assignment: Assignment, files: Files): readonly Unit[] => {
     for (const specifier of nodesOf(unit).map(specifierOf)) {
       if (specifier === undefined || !ts.isStringLiteralLike(specifier)) continue;
       const found = resolveIn(assignment, files, name, specifier.text);
-      if (found.kind === "refused") throw new HandInError(found.reason, placeAt(unit, specifier.getStart()));
-      if (found.kind === "external") continue;
+      const place = placeAt(unit, specifier.getStart());
+      if (found.kind === "refused") throw new HandInError(found.reason, place);
+      if (found.kind === "external") {
+        unit.externals.add(specifier.text);
+        continue;
+      }
+      if (!downloaded.includes(found.name))
+        throw new HandInError(`the download would lack ${found.name}: import it at the top of the file`, place);
       unit.links.set(specifier.text, found.name);
       names.add(found.name);
     }
@@ -110,6 +118,10 @@ const link = (assignment: Assignment, files: Files): Compiled => {
   const units = unitsOf(assignment, files);
   const program = programOf(units);
   for (const unit of units) refuseEarlyErrors(unit, program);
+  if (declaredExercise(files[mainFileOf(assignment)]!) !== assignment.name)
+    throw new HandInError(
+      `it needs the line \`export const exercise = "${assignment.name}";\`, and no other such line`,
+    );
   const glue = (code: string): readonly Line[] => code.split("\n").map((line) => [line, null]);
   const names = units.map(({ name }) => name);
   const modules = units.flatMap((unit) => {
@@ -126,6 +138,7 @@ const link = (assignment: Assignment, files: Files): Compiled => {
     code: lines.map(([code]) => code).join("\n"),
     sourceLines: lines.map(([, place]) => place),
     files: Object.fromEntries(names.map((name) => [name, files[name]!])),
+    supplied: assignment.mayImport.filter((specifier) => units.some(({ externals }) => externals.has(specifier))),
   };
 };
 

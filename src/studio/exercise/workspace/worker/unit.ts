@@ -10,6 +10,8 @@ export interface Unit {
   readonly places: readonly (string | null)[];
   /** The names of the student's files that it imports, by their specifiers. */
   readonly links: Map<string, string>;
+  /** The specifiers of its other imports. */
+  readonly externals: Set<string>;
 }
 
 export const commonOptions: ts.CompilerOptions = {
@@ -50,6 +52,7 @@ export const unitOf = (name: string, text: string): Unit => {
     script: ts.createSourceFile(scriptPathOf(name), outputText, ts.ScriptTarget.ES2023, true),
     places: originsOf(sourceMapText!).map((line) => (line === undefined ? null : `${name}:${line + 1}`)),
     links: new Map(),
+    externals: new Set(),
   };
 };
 

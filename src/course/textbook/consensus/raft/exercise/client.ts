@@ -36,9 +36,12 @@ interface ClientSpec {
 export const textOf = (command: unknown): string | undefined =>
   typeof command === "string" ? /^([^@]+)@\d+\.\d+$/.exec(command)?.[1] : undefined;
 
+/** A request whose attempts are all the same command, and look like those of a service. */
+export const repeatedText = '{"put": ["x", "a|b; c"]}';
+
 /** Makes each retry a distinct command. Equal commands would hide that two logs have diverged. */
 const submit = (s: ClientSpec["state"], io: IO<ClientSpec>, text: string): void =>
-  io.raft.submit(`${text}@${io.self}.${++s.submitted}`);
+  io.raft.submit(`${text}@${io.self}.${text === repeatedText ? 0 : ++s.submitted}`);
 
 const client = (retryMs: number, awaitsLeader: boolean): Module<ClientSpec> => {
   const receive = (s: ClientSpec["state"], io: IO<ClientSpec>, text: string): void => {

@@ -136,7 +136,7 @@ const plannedTest = (
 const stableLeaderTest: ExerciseTest<"protocol"> = plannedTest(
   {
     name: "stable-leader",
-    text: "Nothing fails, and no request comes for a long time.",
+    text: "Nothing fails, and no request comes for a long time. One command is submitted twice.",
     points: 4,
     processes: 3,
     runs: 20,

@@ -2,18 +2,22 @@
 // heartbeats. These runs have no faults, and a long time without requests.
 import { type AnyProperty, property } from "../../../../../tools/checkers/index.ts";
 import type { Variant } from "../../../exercise.setup.ts";
-import { inPhases, requestsAt } from "./phases.ts";
+import { repeatedText } from "./client.ts";
+import { inPhases } from "./phases.ts";
 
 /** About 30 election timeouts. */
 const idleMs = 9_000;
 /** Leaves room for unlucky first elections, and for heartbeats that are sometimes late. */
 const leadersMax = 12;
 
-/** The long pause comes after the only request, or before it. */
+/** The long pause comes after the requests, or before them. A service needs its repeated command applied again. */
 export const idleServers: Variant = {
   ...inPhases([[idleMs, ["012"]]], 3, 0),
   dials: { gstMs: 0, loss: 0, duplication: 0 },
-  workload: (draw) => [requestsAt(draw, 0, [draw.pick("request", [600, idleMs - 600])])],
+  workload: (draw) => {
+    const call = { request: "execute", args: [repeatedText], until: ["done"] };
+    return [{ node: 0, calls: [{ ...call, afterMs: draw.pick("request", [600, idleMs - 600]) }, call] }];
+  },
 };
 
 /** Faults justify any number of elections, so the limit applies only if `isIdle`. */

@@ -15,8 +15,9 @@ varies: read it from \`io.nodes\`.
 
 The exercise runs a client above your stack at each server. Diagrams show its
 \`execute\`, \`request\` and \`done\`. It submits a request to all servers, and
-retries until its own server applies it. Each attempt is a command of its own,
-such as \`a1x@2.3\`, so you need no deduplication.
+retries until its own server applies it. Most attempts are commands of their
+own, such as \`a1x@2.3\`. A command may be any string. If the same one is
+submitted again, append it again: deduplication is the job of the service above.
 
 The rules:
 

@@ -1,0 +1,30 @@
+// Browsers have newer methods than the Node that grades. The page removes them, so that a hand-in can't depend on them.
+
+/** For each of a realm's built-in objects, such as `Set` or `Set.prototype`, the names of its properties. */
+export interface Language {
+  readonly [builtIn: string]: readonly string[];
+}
+
+/** The global object of a realm. */
+type Realm = { readonly Array: ArrayConstructor };
+
+/** The globals with these names, their prototypes, and that of iterators, which has no name in older realms. */
+export const builtInsOf = (realm: Realm, names: readonly string[]): ReadonlyMap<string, object> => {
+  const builtIns = new Map([
+    ["Iterator.prototype", Object.getPrototypeOf(Object.getPrototypeOf(realm.Array().keys()))],
+  ]);
+  for (const name of names) {
+    const value = Object(Reflect.get(realm, name));
+    builtIns.set(name, value);
+    if (value.prototype !== undefined) builtIns.set(`${name}.prototype`, value.prototype);
+  }
+  return builtIns;
+};
+
+/** `realm` must be new, so that it has only the language's own globals. */
+export const languageOf = (realm: Realm): Language => {
+  const names = Object.getOwnPropertyNames(realm).filter((name) => name !== "globalThis");
+  return Object.fromEntries(
+    [...builtInsOf(realm, names)].map(([name, one]) => [name, Object.getOwnPropertyNames(one)]),
+  );
+};
