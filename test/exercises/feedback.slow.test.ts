@@ -7,6 +7,13 @@ import { replaced, solutionText, writeHandIn } from "./cases.ts";
 const folder = scratchFolder();
 afterAll(() => rmSync(folder, { recursive: true }));
 
+it("hides the variables of the lab's Raft and of the controller", () => {
+  const source = replaced(solutionText("sharded-store", "pull.ts"), [["if (next.number === 1) s.", "if (true) s."]]);
+  const { stdout } = quorate(["exercise", "check", writeHandIn(folder, "shards.ts", source), "--test", "one-move"]);
+  expect(stdout).toContain(".pending");
+  expect(stdout).not.toMatch(/commitIndex|disk\.placement/);
+});
+
 it("shows all of a student's changes on a feedback page, and none of the grader's", () => {
   const names = Array.from({ length: 30 }, (_, at) => `variable${at}`);
   const source = replaced(solutionText("raft", "figure-2.ts"), [

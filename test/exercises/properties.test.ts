@@ -173,7 +173,7 @@ const tables: { readonly [exerciseAndTest: string]: WrittenRuns } = {
     ["0!reconfigure 1crash"],
     [
       "0!reconfigure 0!reconfigure 1<ready:2",
-      "Reconfiguration: none of process 1, process 2, process 3 ever indicates ready(3)",
+      "Reconfiguration: no server in the group of process 1 ever indicates ready(3)",
     ],
     ["0!put:x;a. 0<result:a. 0!awaitFinish 0<finished 0!get:x 0<result:", "KV3: get(x)"],
   ],

@@ -27,6 +27,6 @@ const importedBy = (exercise: string): Set<string> => {
 it.each(["consensus/key-value", "sharding"])("a teacher could write the exercise of %s", (exercise) => {
   const imported = [...importedBy(exercise)];
   expect(imported).toEqual(expect.arrayContaining(["defineExercise", "protocol", "runOnce"]));
-  // These keep the grader's watchdog informed, compare values for another property, and format numbers.
-  expect(imported.filter((name) => !exported.has(name)).sort()).toEqual(["activity", "equalContent", "grouped"]);
+  // These compare values for another property, and format numbers.
+  expect(imported.filter((name) => !exported.has(name)).sort()).toEqual(["equalContent", "grouped"]);
 });

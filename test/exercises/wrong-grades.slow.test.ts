@@ -78,7 +78,7 @@ it("flags a score that an undecided test may have lowered, also if another test 
   writeHandIn(cwd, "client.ts", throwingClient);
   writeHandIn(cwd, "mute (1).ts", replaced(solution, [["init: () => (", "start: () => null.x,\ninit: () => ("]]));
   writeHandIn(cwd, "idle.ts", solution.replaceAll("io.up.deliver", "void "));
-  const second = `{ ...basic, name: "second", setup: (s) => ({ ...s, processes: s.processes.map(wrapped) }) }`;
+  const second = `{ ...basic, name: "second", needs: [], setup: (s) => ({ ...s, processes: s.processes.map(wrapped) }) }`;
   vary(`tests: [basic, ${second}]`, `import { wrapped } from "./client.ts";`);
   const { text } = check("idle.ts", "mute (1).ts", "--csv", "grades.csv");
   const [, idle, throwing] = readFileSync(join(cwd, "grades.csv"), "utf8").split("\r\n");
@@ -93,10 +93,17 @@ it("fails a hand-in if all of its runs reach the event limit", () => {
   expect([status, stdout]).toEqual([1, expect.stringContaining("the messages never stop")]);
 });
 
+it("doesn't take a long run of short steps for a loop", () => {
+  const work = "for (let n = 0; n < 3e5; n++) Math.sqrt(n).toFixed();";
+  const text = replaced(solution, [["s.seen.add(key);", `s.seen.add(key); ${work}`]]);
+  vary(`tests: [{ ...basic, processes: 6, runs: 1 }]`);
+  expect(check(writeHandIn(cwd, "slow.ts", text), "--step-seconds", "1")).toMatchObject({ status: 0 });
+});
+
 it("doesn't fail a hand-in whose fast tick reaches the event limit", () => {
   const text = replaced(solutionText("raft", "ticks.ts"), [["const tickMs = 25;", "const tickMs = 0.01;"]]);
   const { status, stdout } = quorate(["exercise", "check", writeHandIn(cwd, "fast.ts", text), "--test", "concurrent"]);
-  expect([status, stdout.replace(/\s+/g, " ")]).toEqual([2, expect.stringContaining("timers fire so often")]);
+  expect([status, stdout.replace(/\s+/g, " ")]).toEqual([2, expect.stringContaining("its timers fire too often")]);
 });
 
 const slowRaft = (more: readonly (readonly [string, string])[]): string =>

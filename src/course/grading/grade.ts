@@ -111,8 +111,14 @@ export const scoreText = (grade: Scored): string => `${scoreOf(grade)} of ${coun
 const resultsOf = (tests: readonly TestGrade[]): readonly TestResult[] => tests.flatMap(({ result }) => result ?? []);
 
 /** The first undecided result that may have cost points, as after Ctrl-C or at the time limit. */
-export const undecidedResult = ({ tests, refusal }: Scored): (Result & Partial<TestResult>) | undefined =>
-  [refusal, ...resultsOf(tests.filter(({ test }) => test.points > 0))].find((one) => one?.outcome === "unknown");
+export const undecidedResult = ({ tests, refusal }: Scored): (Result & Partial<TestResult>) | undefined => {
+  const exercise = { tests: tests.map(({ test }) => test) };
+  const lost = new Set<string>();
+  for (const { test, result } of tests)
+    if (result?.outcome === "violated" || needsOf(exercise, test).some((name) => lost.has(name))) lost.add(test.name);
+  const open = tests.filter(({ test }) => test.points > 0 && !lost.has(test.name));
+  return [refusal, ...resultsOf(open)].find((one) => one?.outcome === "unknown");
+};
 
 /** The titles of the properties for which no random run of a hand-in that passed had a case. */
 export const uncheckedProperties = (grade: Grade): readonly string[] => {

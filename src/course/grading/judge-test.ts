@@ -127,16 +127,20 @@ const notPassed = async (report: RunReport, trial: Trial): Promise<Judged | unde
   const failed = await failureIn(report, { kind: "runs" }, trial);
   if (failed !== undefined) return failed;
   if (hash === hashUnknown) return { outcome: "unknown", summary: verdicts[0]?.clause ?? "the search was lost" };
-  const mentions = (text: string): boolean => verdicts.some(({ clause }) => clause?.includes(text) === true);
+  const mentioning = (text: string): Verdict | undefined => verdicts.find(({ clause }) => clause?.includes(text));
   const tooLong = `a run has more than ${grouped(eventsMaxDefault)} events`;
-  if (mentions(stormText))
+  if (mentioning(stormText) !== undefined)
     return {
       outcome: "violated",
       summary: `${stormText}: ${tooLong}. Does each message cause others, even a duplicate?`,
     };
   // A correct hand-in reaches the limit too, if it has one very fast and one very slow timer.
-  if (mentions(eventLimitText))
-    return { outcome: "unknown", summary: `${tooLong}, because timers fire so often. Lengthen the shortest timeout.` };
+  const cut = mentioning(eventLimitText);
+  if (cut !== undefined)
+    return {
+      outcome: "unknown",
+      summary: `${tooLong}, and ended before ${propertyTitle(cut)} was met. Either the hand-in is stuck, or its timers fire too often. If the simpler tests pass, lengthen the shortest timeout.`,
+    };
   const unchecked = trial.isStrict ? verdicts.find(({ exercised }) => exercised === 0) : undefined;
   // An unchecked property alone is not the hand-in's fault: its premise may be a fault that this test lacks.
   if (unchecked === undefined || (await indicatesAnything(trial))) return undefined;

@@ -1,7 +1,7 @@
 // Hand-ins choose their own timeouts. So an exercise times what every correct design must do, such as an election or
 // the disk write of a new ballot. It never times messages, since retransmissions and pings are a matter of style.
 // A measurement can still be wrong, so each run draws its time scale, and the task's own is always a candidate.
-import { type AnyBound, activity, type TraceEvent } from "../../model/index.ts";
+import type { AnyBound, TraceEvent } from "../../model/index.ts";
 import { type Fault, prepare, runOnce, type Setup, scenario } from "../../tools/simulator/index.ts";
 import { onlyPlannedFaults, type Variant } from "./exercise.setup.ts";
 import { peers } from "./exercise-workloads.setup.ts";
@@ -25,8 +25,7 @@ export const pilotRun = (stack: AnyBound, n: number, seed: number, setup: Partia
       dials: { ...onlyPlannedFaults.dials, ...setup.dials },
     }),
   });
-  // The time limit for loading a hand-in must not apply to this work.
-  const options = { trace: true, eventsMax: pilotEventsMax, afterStep: activity.beat };
+  const options = { trace: true, eventsMax: pilotEventsMax };
   return runOnce(prepare(pilot), { kind: "seed", seed, edits: [] }, options).trace!.events;
 };
 

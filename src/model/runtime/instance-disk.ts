@@ -83,7 +83,8 @@ class DiskLog implements LogIO<unknown> {
   }
 
   #refuse(index: number): void {
-    assert(false, `${this.#instance.path}.${this.#name}[${index}] is outside ${this.first} … ${this.end - 1}`);
+    const entries = this.first < this.end ? `${this.first} … ${this.end - 1}` : "the log, which is empty";
+    assert(false, `${this.#instance.path}.${this.#name}[${index}] is outside ${entries}`);
   }
 }
 

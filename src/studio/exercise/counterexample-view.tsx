@@ -25,10 +25,14 @@ const SelectedStep = ({ store, run }: RunProps): JSX.Element => {
       const found = await run.simulator.ask("handlers", { id: event.id });
       if (run.selected.value !== event) return;
       handlers.value = found;
-      if (found[0] !== undefined) store.workspace.goTo(found[0].place);
+      if (found[0] !== undefined) store.workspace.goTo(found[0].place, store.checking.value!.files);
     });
   }, [event, run, store, handlers]);
-  const go = (by: 1 | -1) => (): void => step(run, by, run.view.entries.value);
+  const go = (by: 1 | -1) => (): void => {
+    const last = run.view.entries.value.at(-1);
+    if (event === null && by === -1 && last !== undefined) void run.goTo(last.event);
+    else step(run, by, run.view.entries.value);
+  };
   return (
     <div class="bar step">
       <div class="group">

@@ -8,12 +8,14 @@ import { PlaygroundStore } from "../playground/playground-store.ts";
 import { Checking } from "./checking.ts";
 import { SandboxedWorker } from "./sandbox/sandboxed-worker.ts";
 import type { ShownExercise } from "./shown-exercise.ts";
+import type { Files } from "./workspace/assignment.ts";
 import { Workspace } from "./workspace/workspace.ts";
 
 export const tabs = ["Task", "Chapter", "Guide", "Tests", "Counterexample", "Playground"] as const;
 
 interface Version {
   readonly version: number;
+  readonly files: Files;
   readonly imports: Imports;
   /** Advice on a failure that no picture shows. It may be empty. */
   readonly hint: string;
@@ -114,7 +116,7 @@ export class ExerciseStore {
       const { name: exercise } = this.exercise;
       simulator = new Simulator(() => new SandboxedWorker(script, { exercise, code, supplied, sourceLines }));
       const imports = { files: Object.keys(files).filter((name) => name !== `${exercise}.ts`), supplied };
-      await work(simulator, { version, imports, hint: variableHint(new Map(Object.entries(files))) });
+      await work(simulator, { version, files, imports, hint: variableHint(new Map(Object.entries(files))) });
     } catch (thrown) {
       simulator?.close();
       this.error.value = (thrown as Error).message;

@@ -86,7 +86,7 @@ export const ExerciseView = ({ exercise }: { readonly exercise: ShownExercise })
         {error !== "" && (
           <p class="banner error" role="alert">
             <span>
-              <WithPlaces store={store} text={error} />
+              <WithPlaces store={store} text={error} files={store.workspace.files.texts.value} />
             </span>
           </p>
         )}

@@ -1,19 +1,26 @@
 import type { JSX } from "preact";
 import type { ExerciseStore } from "./exercise-store.ts";
 import { placePattern } from "./page-examiner.ts";
+import type { Files } from "./workspace/assignment.ts";
 
 export interface ExerciseProps {
   readonly store: ExerciseStore;
 }
 
+interface SentenceProps extends ExerciseProps {
+  readonly text: string;
+  /** The version of the files that it speaks of. Default: that of the last check. */
+  readonly files?: Files;
+}
+
 /** A sentence in which each line of the student's leads to the editor. */
-export const WithPlaces = ({ store, text }: ExerciseProps & { readonly text: string }): JSX.Element => (
+export const WithPlaces = ({ store, text, files = store.checking.value?.files ?? {} }: SentenceProps): JSX.Element => (
   <>
     {text.split(placePattern).map((part, at) =>
       at % 2 === 0 ? (
         part
       ) : (
-        <button key={at} type="button" class="place" onClick={() => store.workspace.goTo(part)}>
+        <button key={at} type="button" class="place" onClick={() => store.workspace.goTo(part, files)}>
           {part}
         </button>
       ),

@@ -72,6 +72,24 @@ export const cases: Cases = {
       property: "KV3",
     },
     {
+      name: "reads from its state for 100 ms after it has applied a command",
+      of: "to-all.ts",
+      replaces: [
+        [
+          "const m: Call = JSON.parse(command);",
+          'const m: Call = JSON.parse(command); if (m.by === io.self) s.leaseEnd = io.clock("monotonic") + 100;',
+        ],
+        [
+          "(_s, io, _from, m) => io.raft.submit(JSON.stringify(m))",
+          `(s, io, from, m) => m.kind === "get" && io.clock("monotonic") < s.leaseEnd
+            ? io.links.send(from, { ...m, kind: "reply", value: s.values.get(m.key) ?? "" })
+            : io.raft.submit(JSON.stringify({ ...m, by: io.self }))`,
+        ],
+      ],
+      test: "deposed-leader",
+      property: "KV3",
+    },
+    {
       name: "has no deduplication",
       of: "to-all.ts",
       replaces: [[isNew, "execute(s, m);"]],

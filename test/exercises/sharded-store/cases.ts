@@ -227,6 +227,13 @@ export const cases: Cases = {
       property: "KV2",
     },
     {
+      name: "takes a call as new if its incarnation or its serial number is higher",
+      of: "pull.ts",
+      replaces: [["compare(m, last) > 0", "m.incarnation > last.incarnation || m.serial > last.serial"]],
+      test: "late-copies",
+      property: "KV2",
+    },
+    {
       name: "takes the copy of an earlier move for the missing shard",
       of: "pull.ts",
       replaces: [[installsIf, "if (!s.missing.has(copy.shard)) return;"]],

@@ -81,7 +81,8 @@ export const selectedTest = ({ name, tests }: Exercise, { test = byStage, stage 
 export const handInScenario = (exercise: Exercise, exports: HandInExports): AnyScenario => {
   const { name, title, model, roles, labels, tests } = exercise;
   const stacks = Object.fromEntries(roles.map((role) => [role, stackOf(exports, role)]));
-  Object.values(stacks).forEach(noteHandIn);
+  const supplied = Object.values(exercise.mayImport ?? {}).flatMap(Object.values<AnyBound>);
+  for (const stack of Object.values<AnyBound>(stacks)) noteHandIn(stack, supplied);
   const stage = tests.some((test) => test.stage === "faults") ? "faults" : "no-faults";
   return scenario({
     id: `exercise/${name}`,

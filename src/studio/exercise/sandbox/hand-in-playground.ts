@@ -90,7 +90,7 @@ export const handInVenue = (exercise: Exercise, scenario: AnyScenario): Venue =>
     id,
     name: propertyTitle({ property: id, name: words, text }),
   }));
-  const modules = setup.processes.map(({ stack }) => studentsModules(exercise, stack));
+  const modules = setup.processes.map(({ stack }) => studentsModules(stack));
   const timers = timerNamesOf(prepared).map((timer) => ({ name: timer, text: `Fire ${timer}` }));
   const run: PlaygroundRun = {
     properties,

@@ -81,7 +81,7 @@ const answersFor = (
   return {
     ...runs.answers,
     examine,
-    states: ({ id }) => runs.present.book.states(id).map((state) => studentsPart(state, exercise, shown!.setup)),
+    states: ({ id }) => runs.present.book.states(id).map((state) => studentsPart(state, shown!.setup)),
     handlers: ({ id }) => handIn().handlersIn((afterStep) => runs.present.book.replayAround(id, afterStep)),
     playground: () => shownPlayground(venue()),
     clip: ({ session, fromUs, isStill }) => playClip(venue(), session, fromUs, isStill),

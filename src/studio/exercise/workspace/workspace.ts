@@ -1,11 +1,12 @@
 import { effect, type ReadonlySignal, untracked } from "@preact/signals";
 import { save } from "../../page/save-file.ts";
-import type { Assignment, Compiled } from "./assignment.ts";
+import type { Assignment, Compiled, Files } from "./assignment.ts";
 import { browserWork } from "./browser-work.ts";
 import { Editor } from "./editor.ts";
 import { FileSet } from "./file-set.ts";
 import { packed } from "./hand-in-files.ts";
 import { LanguageSupport } from "./language-support.ts";
+import { movedLine } from "./moved-line.ts";
 import type { SavedWork } from "./saved-work.ts";
 import { WorkerClient } from "./worker-client.ts";
 
@@ -54,15 +55,16 @@ export class Workspace {
     }
   }
 
-  /** Shows a place such as `raft.ts:12`, and marks its line. */
-  goTo(place: string): void {
+  /** Shows a place such as `raft.ts:12`, and marks its line. The place is one in the files `earlier`. */
+  goTo(place: string, earlier: Files = {}): void {
     const [, file = "", line] = /^(.+?):(\d+)/.exec(place) ?? [];
     const text = this.files.texts.peek()[file];
     if (text === undefined) return;
     untracked(() => this.files.show(file));
     // Inside a batch of signals, the editor would follow only later.
     this.editor.show(file, text);
-    this.editor.reveal(Number(line));
+    const present = movedLine(Number(line), earlier[file] ?? text, text);
+    if (present !== undefined) this.editor.reveal(present);
   }
 
   download(): void {

@@ -35,6 +35,8 @@ export class StepRunner {
       this.#reportException(node, thrown);
     }
     activity.word[0] = activities.none;
+    // Otherwise the watchdog would take a long run of short steps for an endless loop.
+    activity.beat();
     if (before !== undefined) this.#traceChanges(node, event, before);
     world.input.afterStep?.(event, node.id, node.machine);
     this.#outputs.endBatch(node, "step");

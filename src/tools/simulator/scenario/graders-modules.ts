@@ -3,16 +3,21 @@ import { modulesOf } from "../../../model/runtime/program.ts";
 
 const handedIn = new WeakSet<object>();
 
-/** Remembers the modules of a stack as a student's. */
-export const noteHandIn = (stack: AnyBound): void => {
-  for (const { module } of modulesOf(stack)) handedIn.add(module);
+/** Remembers the modules of a stack as a student's, except those of the stacks that the exercise has supplied. */
+export const noteHandIn = (stack: AnyBound, supplied: readonly AnyBound[]): void => {
+  const others = new Set(supplied.flatMap(modulesOf).map(({ module }) => module));
+  for (const { module } of modulesOf(stack)) if (!others.has(module)) handedIn.add(module);
 };
+
+/** The path of an instance's module. The instances of a family have their keys in their paths. */
+export const modulePathOf = (path: string): string => path.replace(/\[.*?]/g, "[]");
 
 export const isHandedIn = (module: object): boolean => handedIn.has(module);
 
-/** The paths of the modules that an exercise has put around a hand-in, such as a client. Empty for any other stack. */
-export const gradersModules = (stack: AnyBound): ReadonlySet<string> => {
-  const modules = modulesOf(stack);
-  const others = modules.filter(({ module }) => !handedIn.has(module));
-  return new Set(others.length < modules.length ? others.map(({ path }) => path) : []);
+/** For each stack, the paths of the exercise's own modules, such as a client. All are empty if none has a hand-in. */
+export const gradersModules = (stacks: readonly AnyBound[]): readonly ReadonlySet<string>[] => {
+  const all = stacks.map(modulesOf);
+  const hasHandIn = all.flat().some(({ module }) => handedIn.has(module));
+  const isGraders = ({ module }: { readonly module: object }): boolean => hasHandIn && !handedIn.has(module);
+  return all.map((modules) => new Set(modules.filter(isGraders).map(({ path }) => path)));
 };

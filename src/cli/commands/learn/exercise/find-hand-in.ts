@@ -31,9 +31,13 @@ const undecided = (file: string, summary: string): Entry => ({
   refusal: { outcome: "unknown", summary },
 });
 
+/** The page downloads a hand-in of several files as an archive. */
+const archiveName = /\.zip$/i;
+
 const entryOfFile = (file: string, source: string, wanted: Exercise | undefined): Entry => {
   const stats = statSync(source);
   if (!stats.isFile()) return refused(file, "it is not a file");
+  if (archiveName.test(source)) return undecided(file, `${source} is an archive: unpack it, and name its folder`);
   if (stats.size > handInBytesMax) return refused(file, "it is larger than 1 MB");
   const name = declaredExercise(handInText(source));
   if (name === undefined) return refused(file, `it lacks the line ${exerciseLine} of its starting file`);
@@ -47,7 +51,7 @@ const entryOfFile = (file: string, source: string, wanted: Exercise | undefined)
 /** Editors leave copies such as `raft.ts~` and `raft.ts.bak`, and some upload forms accept only `.txt`. */
 const sourceName = /\.(?:[cm]?[jt]s|txt)$/i;
 
-/** The source files below a folder, or undefined if it has too many entries. Links may lead to another student's. */
+/** The source files and archives below a folder, or undefined if it has too many entries. Links may lead to another student's. */
 const sourcesIn = (top: string): readonly string[] | undefined => {
   const [folders, sources] = [[top], [] as string[]];
   let entries = 0;
@@ -56,7 +60,8 @@ const sourcesIn = (top: string): readonly string[] | undefined => {
       if (++entries > folderEntriesMax) return undefined;
       if (entry.name.startsWith(".") || entry.name === "node_modules") continue;
       if (entry.isDirectory()) folders.push(join(folder, entry.name));
-      else if (entry.isFile() && sourceName.test(entry.name)) sources.push(join(folder, entry.name));
+      else if (entry.isFile() && [sourceName, archiveName].some((name) => name.test(entry.name)))
+        sources.push(join(folder, entry.name));
     }
   return sources.sort();
 };
@@ -87,6 +92,8 @@ const entryOfFolder = async (folder: string, wanted: Exercise | undefined): Prom
   const found = sources
     .map((source) => entryOfFile(folder, source, wanted))
     .filter((entry): entry is HandIn => entry.kind === "hand-in" && !definesExercise.test(handInText(entry.source)));
+  const archive = sources.find((source) => archiveName.test(source));
+  if (found.length === 0 && archive !== undefined) return entryOfFile(folder, archive, wanted);
   if (found.length === 0)
     return refused(
       folder,

@@ -22,6 +22,7 @@ import { controllerOf } from "./controller.ts";
 import { onCallsOnly, reconfiguration } from "./properties.ts";
 import {
   amidMoves,
+  clientRestarts,
   failovers,
   faultsMs,
   handOver,
@@ -157,7 +158,7 @@ const absenceTests = [
   plannedTest(
     "deposed-leader",
     "A client reads from a server that is cut off, while another client writes. No shard moves.",
-    { points: 4, processes: 6, runs: 30 },
+    { points: 4, processes: 6, runs: 80 },
     ({ groups: [servers], clients }, draw) => deposedLeader({ servers: servers!, clients }, draw),
   ),
 ];
@@ -171,11 +172,9 @@ const hardTests = [
   ),
   plannedTest(
     "late-copies",
-    "Copies of messages arrive several configurations later.",
-    { points: 7, processes: 9, runs: 20 },
-    () => ({
-      dials: lateCopies,
-    }),
+    "Copies of messages arrive several configurations later, or after their client has restarted.",
+    { points: 7, processes: 9, runs: 30 },
+    (cluster, draw) => ({ dials: lateCopies, ...clientRestarts(cluster, draw) }),
   ),
   plannedTest(
     "outages",

@@ -40,6 +40,6 @@ export const reconfiguration = ({ groups }: Cluster): AnyProperty =>
       const isDone = (node: NodeId): boolean => shutDown.has(node) || (ready.get(node) ?? 1) >= newest;
       const late = groups.every(isUp) ? groups.find((servers) => !servers.some(isDone)) : undefined;
       if (late === undefined) return null;
-      return `none of ${late.map((node) => `process ${node}`).join(", ")} ever indicates ready(${newest})`;
+      return `no server in the group of process ${late[0]} ever indicates ready(${newest})`;
     },
   });

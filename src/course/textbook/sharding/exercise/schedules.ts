@@ -166,6 +166,16 @@ export const lostReplies: Schedule = ({ groups, clients }, draw) => ({
   }),
 });
 
+/** Each client restarts twice, so that the calls of its incarnations meet. */
+export const clientRestarts: Schedule = ({ clients }, draw) => ({
+  plan: clients.flatMap((client) =>
+    [800, 1_600].map((earliest) => {
+      const at = earliest + draw.below("restart", 600);
+      return crash(client, at, at + 10);
+    }),
+  ),
+});
+
 /** Twice, most or all servers of a group crash together. */
 export const outages: Schedule = ({ groups }, draw) => ({
   plan: [400, 1_400].flatMap((earliest): readonly Fault[] => {

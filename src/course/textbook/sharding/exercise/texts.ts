@@ -64,7 +64,8 @@ another group must keep working while those moves wait.
 The starting file uses the lab's Raft. You can use your solution of the exercise
 \`raft\` instead. You need no snapshots. Keep \`renumbered(raft)\` in the stack:
 inside it, the servers of each group have the ids 0, 1 and 2, as your Raft
-expects.
+expects. Diagrams don't know that, and may show such an id by the name of
+another process.
 
 - Request \`submit(command)\`: a leader appends the string to its log. Any other
   server ignores it. You get no answer, and a leader that is deposed may lose

@@ -121,7 +121,7 @@ const plannedTests: readonly ExerciseTest<Role>[] = [
   changedTest(
     "deposed-leader",
     "A client reads from a server that is cut off, while another client writes.",
-    { points: 6, processes: 5, runs: 50 },
+    { points: 6, processes: 5, runs: 120 },
     planned(deposedLeader),
   ),
 ];

@@ -1,7 +1,7 @@
 // Planned faults for the runs that random faults rarely make. The properties can't tell which server leads, so each run
 // draws its victim. Times are those of a hand-in with the suggested timeouts.
 import type { NodeId } from "../../../../../model/index.ts";
-import type { Draw } from "../../../../../tools/simulator/index.ts";
+import type { Draw, Script } from "../../../../../tools/simulator/index.ts";
 import type { Variant } from "../../../exercise.setup.ts";
 import { crash, oneWay, partition } from "../../../timed-example.setup.ts";
 import { appends, bulky, gets, type Mix, mixed, overwriting, scriptOf, workloadOf } from "./workloads.ts";
@@ -20,8 +20,7 @@ export const failover: Schedule = ({ servers, clients }, draw) => ({
   windowMs: 1_200,
 });
 
-/** One client only reads, and is cut off together with a server. The other clients write meanwhile. */
-export const deposedLeader: Schedule = ({ servers, clients: [reader, ...writers] }, draw) => {
+const cutOffLeader: Schedule = ({ servers, clients: [reader, ...writers] }, draw) => {
   const server = draw.pick("server", servers);
   const others = [...servers.filter((other) => other !== server), ...writers];
   return {
@@ -30,6 +29,33 @@ export const deposedLeader: Schedule = ({ servers, clients: [reader, ...writers]
     windowMs: 3_200,
   };
 };
+
+/**
+ * The server pauses amid a burst of calls, and the confirmations of its followers wait for it. So it commits a command long
+ * after it was deposed, and the reader's next calls come right then.
+ */
+const pausedLeader: Schedule = ({ servers, clients: [reader, ...writers] }, draw) => {
+  const server = draw.pick("server", servers);
+  const others = [...servers.filter((other) => other !== server), ...writers];
+  const burstAt = 1_000;
+  const pauseAt = burstAt + draw.between("pause", 10, 50);
+  const inBurst = (script: Script): Script => ({
+    ...script,
+    calls: script.calls.map((call, at) => ({ ...call, afterMs: at === 0 ? burstAt : 1 })),
+  });
+  return {
+    plan: [
+      { kind: "pause", node: server, at: pauseAt, until: pauseAt + 1_000 },
+      partition([server, reader!], others, pauseAt + 25, pauseAt + 1_300),
+    ],
+    workload: (own) => [scriptOf(own, reader!, gets, 10, 1), ...workloadOf(writers, appends, 6, 1)(own)].map(inBurst),
+    windowMs: pauseAt + 1_300,
+  };
+};
+
+/** One client only reads, and is cut off together with a server. The other clients write meanwhile. */
+export const deposedLeader: Schedule = (cast, draw) =>
+  (draw.chance("pause", 0.6) ? pausedLeader : cutOffLeader)(cast, draw);
 
 /**
  * The servers receive the retries of one client, but their replies are lost. Meanwhile the other clients make `length`

@@ -57,12 +57,13 @@ Raft's port needs an extension. The lab's Raft has it. Without it, you can earn
   snapshot, which any server may have taken. \`apply\` continues with the commands
   after it. This happens after a restart, and at any time at a server that lags.
 
-To extend your own Raft, store the snapshot with the index and term of its last
-entry, and discard entries with \`log.cutBefore(index)\`. If a follower needs an
-entry that the leader has discarded, the leader sends its snapshot instead. The
-follower ignores a snapshot that covers only entries it has applied. Otherwise
-it stores the snapshot and indicates \`restore\`. It keeps the entries after the
-snapshot only if its own log has the snapshot's last entry.
+To extend your own Raft, add these to its port as optional: \`index?: number\`,
+\`snapshot?:\` and \`restore?:\`. Store the snapshot with the index and term of its
+last entry, and discard entries with \`log.cutBefore(index)\`. If a follower needs
+an entry that the leader has discarded, the leader sends its snapshot instead.
+The follower ignores a snapshot that covers only entries it has applied.
+Otherwise it stores the snapshot and indicates \`restore\`. It keeps the entries
+after the snapshot only if its own log has the snapshot's last entry.
 
 Hints:
 
@@ -72,7 +73,7 @@ Hints:
 - A command may be in the log several times, and a copy may come after later
   calls of its client. A reply may arrive twice or late.
 - A server can't know by itself whether its state is up to date, even if it was
-  elected.
+  elected, or has just applied a command.
 - \`JSON.stringify\` turns a command or a snapshot into a string. It turns a \`Map\`
   into \`{}\`, so convert the map with \`[...map]\` first.
 - A snapshot after every 10 commands is often enough.`;
