@@ -124,6 +124,8 @@ const exerciseTimes = async (page: Page): Promise<readonly Measurement[]> => {
     // A locator would look only twice a second.
     await page.waitForFunction(`document.querySelector("${selector}")`, undefined, { polling: 20, timeout: 600_000 });
   };
+  // This server makes the script on the first request, but a static host has it ready.
+  await (await fetch(new URL("/studio/sandbox/course.js", studio.url))).text();
   const editor = await secondsOf(async () => {
     await page.goto(new URL("#exercise/raft", studio.url).href);
     await page.locator(".cm-content").click();
