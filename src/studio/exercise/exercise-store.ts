@@ -103,9 +103,14 @@ export class ExerciseStore {
     if (this.isCompiling.value) return;
     [this.isCompiling.value, this.error.value] = [true, ""];
     let simulator: Simulator | undefined;
+    const started: SandboxedWorker[] = [];
     try {
       const version = this.workspace.version.value;
-      const [compiled, script] = await Promise.all([this.workspace.compile(), this.#fetchScript()]);
+      const compiling = this.workspace.compile();
+      const script = await this.#fetchScript();
+      // A sandbox takes half a second to start, so the first one starts while the files are compiled.
+      started.push(new SandboxedWorker(script));
+      const compiled = await compiling;
       if (compiled.kind === "refused") {
         const { sentence, place } = compiled;
         if (place !== undefined) this.workspace.goTo(place);
@@ -114,7 +119,8 @@ export class ExerciseStore {
       if (this.#isClosed) return;
       const { code, sourceLines, files, supplied } = compiled;
       const { name: exercise } = this.exercise;
-      simulator = new Simulator(() => new SandboxedWorker(script, { exercise, code, supplied, sourceLines }));
+      const handIn = { exercise, code, supplied, sourceLines };
+      simulator = new Simulator(() => (started.pop() ?? new SandboxedWorker(script)).load(handIn));
       const imports = { files: Object.keys(files).filter((name) => name !== `${exercise}.ts`), supplied };
       await work(simulator, { version, files, imports, hint: variableHint(new Map(Object.entries(files))) });
     } catch (thrown) {
@@ -122,6 +128,7 @@ export class ExerciseStore {
       this.error.value = (thrown as Error).message;
     } finally {
       this.isCompiling.value = false;
+      if (simulator === undefined) started.pop()?.terminate();
     }
   }
 }

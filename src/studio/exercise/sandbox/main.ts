@@ -91,12 +91,12 @@ const answersFor = (
 /** Serves one hand-in. `own` has the exports of a teacher's file, or is empty. */
 export const serveHandIn = (own: { readonly default?: unknown }, language: Language): void => {
   const scope = new ClosedScope(language);
-  const start = ({ data, ports: [port] }: MessageEvent<HandInCode>): void => {
-    answerQuestions(
-      port!,
-      answersFor(exerciseIn(own, data.exercise), data, scope, heartbeatsOn(port!)),
-      messageWithLine,
-    );
+  const start = ({ ports: [port] }: MessageEvent): void => {
+    const load = ({ data }: MessageEvent<HandInCode>): void => {
+      const answers = answersFor(exerciseIn(own, data.exercise), data, scope, heartbeatsOn(port!));
+      answerQuestions(port!, answers, messageWithLine);
+    };
+    port!.addEventListener("message", load, { once: true });
     port!.start();
   };
   addEventListener("message", start, { once: true });

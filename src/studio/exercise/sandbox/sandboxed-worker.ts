@@ -22,23 +22,34 @@ export class SandboxedWorker implements SimulatorWorker {
   onerror: SimulatorWorker["onerror"] = null;
   readonly #frame = Object.assign(document.createElement("iframe"), { hidden: true, title: "Sandbox" });
   readonly #port: MessagePort;
+  #failure: ErrorEvent | undefined;
 
   /** `script` is the text of the exercise's script. */
-  constructor(script: string, handIn: HandInCode) {
+  constructor(script: string) {
     const { port1, port2 } = new MessageChannel();
     const status = new MessageChannel();
     this.#port = port1;
     port1.onmessage = (event) => this.onmessage?.(event);
-    status.port1.onmessage = ({ data }) => this.onerror?.(new ErrorEvent("error", { message: String(data) }));
+    status.port1.onmessage = ({ data }) => {
+      this.#failure = new ErrorEvent("error", { message: String(data) });
+      this.onerror?.(this.#failure);
+    };
     this.#frame.sandbox.add("allow-scripts");
     this.#frame.src = studioUrl("sandbox/frame.html");
     // The frame has no origin that could be named.
-    const start = (): void => this.#frame.contentWindow!.postMessage({ script, handIn }, "*", [port2, status.port2]);
+    const start = (): void => this.#frame.contentWindow!.postMessage(script, "*", [port2, status.port2]);
     this.#frame.addEventListener("load", start, { once: true });
     document.body.append(this.#frame);
   }
 
+  /** Must precede the first question. */
+  load(handIn: HandInCode): this {
+    this.#port.postMessage(handIn);
+    return this;
+  }
+
   postMessage(message: unknown): void {
+    if (this.#failure !== undefined) this.onerror?.(this.#failure);
     this.#port.postMessage(message);
   }
 

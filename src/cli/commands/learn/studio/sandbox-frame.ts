@@ -12,12 +12,12 @@ export const sandboxFrame: string = `<!doctype html>
 <meta http-equiv="Content-Security-Policy" content="${framePolicy}">
 <title>Sandbox</title>
 <script>
-  onmessage = ({ source, data: { script, handIn }, ports: [port, status] }) => {
+  onmessage = ({ source, data: script, ports: [port, status] }) => {
     if (origin !== "null" || source !== parent) return;
     onmessage = null;
     const worker = new Worker(URL.createObjectURL(new Blob([script], { type: "text/javascript" })));
     worker.onerror = ({ message }) => status.postMessage(message ?? "its code could not be loaded.");
-    worker.postMessage(handIn, [port]);
+    worker.postMessage(null, [port]);
   };
 </script>
 </html>
