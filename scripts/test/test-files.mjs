@@ -57,6 +57,9 @@ export const needsLargeTools = (test) =>
     test,
   );
 
+/** Each of its tests keeps all cores busy, so they would make a slice twice as long as others. */
+export const needsAllCores = (test) => test === "test/web/exercise-scores.test.ts";
+
 /** Resolves an argument of a script. `usage` says what else the script takes. */
 export function namedPath(arg, usage = "Name files or folders.") {
   if (arg.startsWith("--")) refuse(64, `there is no option ${arg}. ${usage}`);

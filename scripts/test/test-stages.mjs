@@ -3,7 +3,7 @@ import { corePicks } from "./core.mjs";
 import { saveCosts, storedCosts } from "./costs.mjs";
 import { firstSeedOf, rotationNumber, slicesOf } from "./rotation.mjs";
 import { runTests } from "./run-tests.mjs";
-import { isFast, needsLargeTools, testFiles } from "./test-files.mjs";
+import { isFast, needsAllCores, needsLargeTools, testFiles } from "./test-files.mjs";
 
 async function runMeasured(name, selection) {
   const result = await runTests(selection);
@@ -36,7 +36,8 @@ export const coreStage = seededStage("core", () => corePicks().filter(({ file })
 /** Fast files rotate too, because `npm test` always gives them the same seeds. */
 export function rotatingFiles() {
   const whole = corePicks().filter(({ file, pattern }) => pattern === undefined && !isFast(file));
-  return testFiles().filter((test) => !needsLargeTools(test) && !whole.some(({ file }) => file === test));
+  const fits = (test) => !needsLargeTools(test) && !needsAllCores(test);
+  return testFiles().filter((test) => fits(test) && !whole.some(({ file }) => file === test));
 }
 
 export const sliceStage = seededStage("slice", (number) => {
