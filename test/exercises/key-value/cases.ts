@@ -123,6 +123,18 @@ export const cases: Cases = {
       property: "KV3",
     },
     {
+      name: "gives up after 40 retries",
+      of: "to-all.ts",
+      replaces: [
+        [
+          "timer: { retry: send },",
+          "timer: { retry: (s, io) => (s.tries = (s.tries ?? 0) + 1) <= 40 && send(s, io) },",
+        ],
+      ],
+      test: "lost-replies",
+      property: "KV4",
+    },
+    {
       name: "answers a retry with the key's present value",
       of: "to-all.ts",
       replaces: [["s.replies.get(m.client)!);", '{ ...m, kind: "reply", value: s.values.get(m.key) ?? "" });']],
@@ -216,6 +228,16 @@ export const cases: Cases = {
       ],
       test: "bounded-disk",
       property: "KV5",
+    },
+    {
+      name: "leaves the replies to puts out of its snapshots",
+      of: "to-all.ts",
+      replaces: [
+        ["incarnation, serial, value });", 'incarnation, serial, value, isPut: kind === "put" });'],
+        ["[...s.replies]]", "[...s.replies].filter(([, { isPut }]) => !isPut)]"],
+      ],
+      test: "snapshot-restarts",
+      property: "KV3",
     },
     {
       name: "leaves the table of replies out of its snapshots",

@@ -203,6 +203,29 @@ export const cases: Cases = {
       property: "KV4",
     },
     {
+      name: "executes a call only if the client has the group's configuration",
+      of: "pull.ts",
+      replaces: [
+        ["s.owners = owners;", "s.owners = owners; s.number = (s.number ?? 0) + 1;"],
+        ["io.links.send(to, s.pending)", "io.links.send(to, { ...s.pending, number: s.number })"],
+        ["if (shard === undefined) return;", "if (shard === undefined || m.number !== s.current.number) return;"],
+      ],
+      test: "group-down",
+      property: "KV4",
+    },
+    {
+      name: "sends a shard only 40 times",
+      of: "push.ts",
+      replaces: [
+        [
+          "for (const parcel of s.outbox)",
+          "s.tries = s.outbox.length === 0 ? 0 : s.tries + 1; if (s.tries <= 40) for (const parcel of s.outbox)",
+        ],
+      ],
+      test: "long-partition",
+      property: "KV4",
+    },
+    {
       name: "reads without the log at a server that was elected",
       of: "pull.ts",
       replaces: [
@@ -218,6 +241,16 @@ export const cases: Cases = {
       replaces: [["replies: [...replies]", "replies: []"]],
       test: "lost-replies",
       property: "KV2",
+    },
+    {
+      name: "moves a shard without the calls that were puts",
+      of: "pull.ts",
+      replaces: [
+        ["serial: m.serial, value });", 'serial: m.serial, value, isPut: m.kind === "put" });'],
+        ["replies: [...replies]", "replies: [...replies].filter(([, { isPut }]) => !isPut)"],
+      ],
+      test: "lost-replies",
+      property: "KV3",
     },
     {
       name: "overwrites its table of calls with older entries",

@@ -27,6 +27,7 @@ import {
   faultsMs,
   handOver,
   inTurn,
+  longPartition,
   lostReplies,
   outages,
   type Schedule,
@@ -152,8 +153,14 @@ const absenceTests = [
   plannedTest(
     "group-down",
     "A group stays down, so a move never ends. The clients use a shard that stays at the other group.",
-    { points: 6, processes: 9, runs: 16 },
+    { points: 4, processes: 9, runs: 20 },
     stalledMove,
+  ),
+  plannedTest(
+    "long-partition",
+    "Two groups swap their shards, but can't reach each other for ten seconds.",
+    { points: 2, processes: 9, runs: 2 },
+    longPartition,
   ),
   plannedTest(
     "deposed-leader",
@@ -167,7 +174,7 @@ const hardTests = [
   plannedTest(
     "lost-replies",
     "A client gets no replies while its shard moves.",
-    { points: 7, processes: 9, runs: 32 },
+    { points: 7, processes: 9, runs: 36 },
     lostReplies,
   ),
   plannedTest(

@@ -2,9 +2,10 @@
 // suggested timeouts.
 import type { NodeId } from "../../../../model/index.ts";
 import type { Call, Draw, Fault, Script, Setup } from "../../../../tools/simulator/index.ts";
-import { appends, gets, type Mix, scriptOf } from "../../consensus/key-value/exercise/workloads.ts";
+import { longCutMs } from "../../consensus/key-value/exercise/schedules.ts";
+import { appends, gets, type Mix, puts, scriptOf } from "../../consensus/key-value/exercise/workloads.ts";
 import type { Variant } from "../../exercise.setup.ts";
-import { crash, oneWay } from "../../timed-example.setup.ts";
+import { crash, oneWay, partition } from "../../timed-example.setup.ts";
 import { allShards, type Cluster, controllerId, firstPlacement, type Placement, shardOf } from "./cluster.ts";
 import { lagMsMax } from "./controller.ts";
 
@@ -139,32 +140,53 @@ export const failovers: Schedule = ({ groups }, draw) => ({
   stopsAtMs: new Map(groups.map((servers) => [draw.pick("server", servers), draw.between("crash", 1, 1_200)])),
 });
 
-/** One of two groups loses its majority for good, so its moves never end. The clients use a shard that stays at the other. */
+/**
+ * One of two groups loses its majority for good, so its moves never end. The clients use a shard that stays at the other,
+ * and may learn of configurations that this group can't begin.
+ */
 export const stalledMove: Schedule = (cluster, draw) => {
   const survivor = draw.below("surviving group", 2);
-  const placement = draw.pick("move", [
-    [0, 1, 1, 0],
-    [0, 1, 1, 1],
-    [0, 1, 0, 0],
-  ]);
+  const moves = Array.from({ length: draw.between("configurations", 1, 3) }, (_, at) =>
+    reconfigure([0, 1, draw.below("owner", 2), draw.below("owner", 2)], at === 0 ? firstMoveMs : 100),
+  );
   const down = cluster.groups[1 - survivor]!.slice(draw.below("servers left", 2));
   return {
     stopsAtMs: new Map(down.map((server) => [server, 1])),
     windowMs: firstMoveMs,
-    workload: (own) => [
-      ...clientScripts(own, cluster, within([survivor]), 8, 250),
-      controllerScript([reconfigure(placement, firstMoveMs)]),
-    ],
+    workload: (own) => [...clientScripts(own, cluster, within([survivor]), 8, 250), controllerScript(moves)],
   };
 };
 
-/** Twice, the calls of one client arrive but the replies don't. Its retries then go to the next owners of the shard. */
-export const lostReplies: Schedule = ({ groups, clients }, draw) => ({
+/** Groups and clients must keep trying. */
+export const longPartition: Schedule = (cluster) => ({
+  plan: [partition(cluster.groups[0]!, cluster.groups[1]!, 1, longCutMs)],
+  windowMs: longCutMs,
+  workload: inTurn(cluster, [1, 0, 1, 0]),
+});
+
+/** A put looks as if it could be repeated. Here that would erase what the other clients have appended meanwhile. */
+const repeatedPut: Schedule = ({ groups, clients: [deaf, ...others] }) => ({
+  plan: [oneWay(groups.flat(), [deaf!], firstMoveMs, 3 * firstMoveMs)],
+  windowMs: 3 * firstMoveMs,
+  workload: (own) => [
+    ...withLastReads(
+      [scriptOf(own, deaf!, puts, 8, 250), ...others.map((node) => scriptOf(own, node, appends, 12, 200))],
+      puts,
+    ),
+    controllerScript([reconfigure([1, 1, 0, 1], 2 * firstMoveMs)]),
+  ],
+});
+
+const deafClients: Schedule = ({ groups, clients }, draw) => ({
   plan: [400, 1_500].map((earliest) => {
     const at = earliest + draw.below("cut", 200);
     return oneWay(groups.flat(), [draw.pick("client", clients)], at, at + 800);
   }),
 });
+
+/** The calls of a client arrive but the replies don't. Its retries then go to the next owners of the shard. */
+export const lostReplies: Schedule = (cluster, draw) =>
+  (draw.chance("puts", 0.25) ? repeatedPut : deafClients)(cluster, draw);
 
 /** Each client restarts twice, so that the calls of its incarnations meet. */
 export const clientRestarts: Schedule = ({ clients }, draw) => ({

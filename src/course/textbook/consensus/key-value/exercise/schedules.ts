@@ -4,7 +4,7 @@ import type { NodeId } from "../../../../../model/index.ts";
 import type { Draw, Script } from "../../../../../tools/simulator/index.ts";
 import type { Variant } from "../../../exercise.setup.ts";
 import { crash, oneWay, partition } from "../../../timed-example.setup.ts";
-import { appends, bulky, gets, type Mix, mixed, overwriting, scriptOf, workloadOf } from "./workloads.ts";
+import { appends, bulky, gets, type Mix, mixed, overwriting, puts, scriptOf, workloadOf } from "./workloads.ts";
 
 export interface Cast {
   readonly servers: readonly NodeId[];
@@ -57,9 +57,13 @@ const pausedLeader: Schedule = ({ servers, clients: [reader, ...writers] }, draw
 export const deposedLeader: Schedule = (cast, draw) =>
   (draw.chance("pause", 0.6) ? pausedLeader : cutOffLeader)(cast, draw);
 
+/** Fifty retries at the suggested interval. */
+export const longCutMs = 10_000;
+
 /**
  * The servers receive the retries of one client, but their replies are lost. Meanwhile the other clients make `length`
  * calls each, and one server or all of them restart. With `bulky` calls, a snapshot has replaced the first attempt by then.
+ * The client may only put, because a put looks as if it could be repeated. A few cuts are long, in case someone gives up.
  */
 export const lostReplies =
   (mix: Mix, length: number, pauseMsMax: number): Schedule =>
@@ -67,11 +71,12 @@ export const lostReplies =
     const cutAt = draw.between("cut", 500, 900);
     const crashAt = cutAt + draw.between("crash", 200, 2_000);
     const recoverAt = crashAt + draw.pick("downtime", [10, 700]);
-    const healAt = recoverAt + draw.pick("heal", [10, 700]);
+    const healAt = recoverAt + (draw.chance("long cut", 0.08) ? longCutMs : draw.pick("heal", [10, 700]));
+    const repeated = draw.chance("puts", 0.3) ? puts : appends;
     const victims = draw.chance("all servers", 0.6) ? servers : [draw.pick("server", servers)];
     return {
       plan: [oneWay(servers, [deaf!], cutAt, healAt), ...victims.map((server) => crash(server, crashAt, recoverAt))],
-      workload: (own) => [scriptOf(own, deaf!, appends, 8, 250), ...workloadOf(others, mix, length, pauseMsMax)(own)],
+      workload: (own) => [scriptOf(own, deaf!, repeated, 8, 250), ...workloadOf(others, mix, length, pauseMsMax)(own)],
       windowMs: healAt,
     };
   };

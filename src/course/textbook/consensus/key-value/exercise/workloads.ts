@@ -6,6 +6,7 @@ import { letterOf, unguessable } from "../../../exercise-workloads.setup.ts";
 export type Mix = readonly (readonly [request: "get" | "put" | "append", key: string])[];
 
 export const appends: Mix = [["append", "x"]];
+export const puts: Mix = [["put", "x"]];
 export const gets: Mix = [["get", "x"]];
 /** Most calls share a key, and few puts hide the appends before them. */
 export const mixed: Mix = [

@@ -23,7 +23,7 @@ export const electionSafety: AnyProperty = property<Elections>({
   id: "ElectionSafety",
   name: "Election safety",
   kind: "safety",
-  text: "At most one server is elected in a term, and a leader indicates its election before it applies a command.",
+  text: "At most one server is elected in a term, and the first leader indicates its election before it applies a command.",
   init: ({ nodes }) => ({ leaders: new Map(), idle: new Set(nodes) }),
   on(s, observed, report) {
     const { leaders } = s;
