@@ -44,6 +44,12 @@ it("counts no stage after one that failed", () => {
   expect(grades.map(stagesPassed)).toEqual([0, 1, 2, 3, 5]);
 });
 
+it("passes no stage without tests in a grade that was interrupted", () => {
+  const small = { ...exercise, tests: exercise.tests.slice(0, 1) };
+  const tests = scoreTests(small, small.tests, [{ test: "basic", outcome: "unknown", summary: "interrupted" }]);
+  expect(stagesPassed({ file: "a.ts", source: "a.ts", exercise: small, tests })).toBe(0);
+});
+
 it("appends the seed and the score to the columns of the CSV file", () => {
   expect(gradesCsv([failing("figure-8")], 7, undefined)).toMatch(
     /"reason","seed","score"\r\n.*"not run","","",7,83\r\n$/,

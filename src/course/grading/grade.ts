@@ -153,12 +153,17 @@ const stageResult = (exercise: Exercise, tests: readonly TestGrade[], stage: Sta
   };
 };
 
-/** The result of each stage. The stages after the first that failed count as not run, whatever their tests did. */
+/**
+ * The result of each stage. The stages after the first that failed count as not run, whatever their tests did. A stage
+ * without tests passes only together with all earlier ones.
+ */
 export const stagesOf = ({ exercise, tests, refusal }: Grade): readonly (Result | undefined)[] => {
   if (exercise === undefined || refusal !== undefined) return stages.map((_, at) => (at === 0 ? refusal : undefined));
   const all = stages.map((stage) => stageResult(exercise, tests, stage));
   const failedAt = all.findIndex((result) => result?.outcome === "violated");
-  return all.map((result, at) => (failedAt >= 0 && at > failedAt ? undefined : result));
+  const openAt = all.findIndex((result) => result?.outcome !== "holds");
+  const endOf = (stage: Stage): number => (exercise.tests.some((test) => test.stage === stage) ? failedAt : openAt);
+  return stages.map((stage, at) => (endOf(stage) >= 0 && at > endOf(stage) ? undefined : all[at]));
 };
 
 export const stagesPassed = (grade: Grade): number =>

@@ -20,7 +20,8 @@ const exploreMegabytes = 1_024;
 const exploreDepth = 50;
 /** If the runs of a test have more events on average, as with a fast tick, the test makes fewer runs. */
 const eventsPerRunMax = 8_000;
-const shrinkSteps = 500_000;
+/** A step of a large system costs more, and twice the steps shorten its counterexample only by a few events. */
+const shrinkStepsFor = (processes: number): number => (processes > 5 ? 200_000 : 500_000);
 
 /** Consecutive first seeds would share all runs but one, so `--seed` is scattered beyond the seeds of the default. */
 const firstSeedOf = (seed: number): number => (seed === seedDefault ? seed : (1 << 24) + (hashWord(0, seed) >>> 2));
@@ -43,7 +44,7 @@ export const runTask = (trial: Trial): RunTask => ({
   kind: "run",
   seed: firstSeedOf(trial.examiner.seed),
   runs: runsOf(trial.test),
-  shrinkSteps,
+  shrinkSteps: shrinkStepsFor(trial.test.processes),
   grading: { explains: trial.explains, eventsMax: eventsPerRunMax * Math.max(runsOf(trial.test), 100) },
   exhaustive: false,
 });
