@@ -18,7 +18,10 @@ const bundledPackages = [
   ...["common", "highlight", "javascript", "lr"].map((name) => `@lezer/${name}`),
   "@jridgewell/sourcemap-codec",
   "@marijn/find-cluster-break",
+  "acorn",
+  "acorn-walk",
   "crelt",
+  "esbuild-wasm",
   "fflate",
   "marked",
   "style-mod",
@@ -34,11 +37,13 @@ export const isExternal = (id) =>
 
 const fontPackage = "@fontsource-variable/inter";
 
-/** The package with the code of "typescript", which is part of the editor's worker. */
+/** The package with the code of "typescript", which is part of the editor's language worker. */
 export const compilerPackage = "@typescript/old";
 
+const licenceFiles = { [compilerPackage]: ["LICENSE.txt", "ThirdPartyNoticeText.txt"], "esbuild-wasm": ["LICENSE.md"] };
+
 const licenceOf = (name) =>
-  (name === compilerPackage ? ["LICENSE.txt", "ThirdPartyNoticeText.txt"] : ["LICENSE"])
+  (licenceFiles[name] ?? ["LICENSE"])
     .map((file) => readFileSync(join(root, "node_modules", name, file), "utf8").trim())
     .join("\n\n");
 

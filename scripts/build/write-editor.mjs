@@ -1,6 +1,7 @@
-// Writes dist/studio/editor/: the worker that compiles and checks a student's code, and the declarations that it needs.
+// Writes dist/studio/editor/: the workers that compile and check a student's code, and the declarations of the types.
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { join, posix } from "node:path";
+import { deflateSync } from "node:zlib";
 import { build, version as esbuildVersion } from "esbuild";
 import { compilerPackage } from "./bundled-packages.mjs";
 import { root } from "./entries.mjs";
@@ -29,6 +30,15 @@ const globalCompiler = {
   },
 };
 
+/** A script that defines the global `packedEsbuild`. */
+function packedEsbuild() {
+  const folder = join(root, "node_modules", "esbuild-wasm");
+  const { version } = JSON.parse(readFileSync(join(folder, "package.json"), "utf8"));
+  if (version !== esbuildVersion)
+    throw new Error(`The page must compile as the command line does: install esbuild-wasm ${esbuildVersion}.`);
+  return `const packedEsbuild = "${deflateSync(readFileSync(join(folder, "esbuild.wasm"))).toString("base64")}";`;
+}
+
 /** Some files of a folder and all that they refer to, by their paths below `prefix`. */
 function withReferences(folder, prefix, starts, referencesOf) {
   const files = new Map();
@@ -56,9 +66,13 @@ function declarations(dist) {
 /** Needs the bundled declarations in `dist`. */
 export async function writeEditor(dist) {
   const folder = join(dist, "studio", "editor");
-  const entryPoints = ["src/studio/exercise/workspace/worker/worker.ts"];
-  const { outputFiles } = await build({ ...minified, entryPoints, plugins: [globalCompiler] });
+  const write = async (name, library) => {
+    const entryPoints = [`src/studio/exercise/workspace/worker/${name}.ts`];
+    const { outputFiles } = await build({ ...minified, entryPoints, plugins: [globalCompiler] });
+    writeFileSync(join(folder, `${name}.js`), `${library}\n${outputFiles[0].text}`);
+  };
   mkdirSync(folder, { recursive: true });
-  writeFileSync(join(folder, "worker.js"), `${await minifiedCompiler()}\n${outputFiles[0].text}`);
+  await write("compiler-worker", packedEsbuild());
+  await write("language-worker", await minifiedCompiler());
   writeFileSync(join(folder, "declarations.json"), JSON.stringify(declarations(dist)));
 }

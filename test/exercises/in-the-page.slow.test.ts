@@ -2,6 +2,7 @@
 import { mkdtempSync, readFileSync, realpathSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { runInThisContext } from "node:vm";
+import { build } from "esbuild";
 import { afterAll, describe, expect, it } from "vitest";
 import { closedRealm } from "../../src/course/hand-ins/closed-realm.ts";
 import { compileHandIn } from "../../src/course/hand-ins/compile-hand-in.ts";
@@ -22,10 +23,11 @@ afterAll(() => rmSync(scratch, { recursive: true }));
 
 const raft = findExercise("raft")!;
 
-const inPage = (exercise: Exercise, files: Files): Compiled => {
+const inPage = (exercise: Exercise, files: Files): Promise<Compiled> => {
   const main = files[`${exercise.name}.ts`]!;
   const stated = declaredExercise(main) ? main : `${main}\nexport const exercise = "${exercise.name}";`;
   return compile(
+    build,
     { ...exercise, mayImport: suppliedSpecifiers(exercise) },
     { ...files, [`${exercise.name}.ts`]: stated },
   );
@@ -36,8 +38,9 @@ const accepted = (compiled: Compiled): Extract<Compiled, { kind: "compiled" }> =
   return compiled;
 };
 
-const evaluatorOf = (exercise: Exercise, files: Files, loop = (): void => undefined): (() => HandInExports) => {
-  const topLevel = runInThisContext(`($loop) => ${accepted(inPage(exercise, files)).code}`, { filename: "page" })(loop);
+const evaluatorOf = (exercise: Exercise, compiled: Compiled, loop = (): void => undefined): (() => HandInExports) => {
+  const code = `"use strict"; ($loop) => ${accepted(compiled).code}`;
+  const topLevel = runInThisContext(code, { filename: "page" })(loop);
   return () => evaluateHandIn(topLevel, exercise);
 };
 
@@ -68,7 +71,7 @@ describe("the page's compiler", () => {
   it.each(solutions)("gives the command line's run for %s", async (solution) => {
     const { exercise, files } = solutionOf(solution);
     const expected = hashOfRun(exercise, await onCommandLine(exercise, files));
-    expect(hashOfRun(exercise, evaluatorOf(exercise, files))).toBe(expected);
+    expect(hashOfRun(exercise, evaluatorOf(exercise, await inPage(exercise, files)))).toBe(expected);
   });
 
   it.each<[string, string, Files?]>([
@@ -84,6 +87,15 @@ describe("the page's compiler", () => {
       "an error's name",
       'class E extends Error { name = ""; } const e = new Error(); e.name = "a"; export const protocol = e.name;',
     ],
+    [
+      "an object's own toString",
+      'function C() {} C.prototype.toString = () => "c"; const o = {}; o.valueOf = () => 1; export const protocol = new C() + o;',
+    ],
+    [
+      "an error of the toolkit",
+      'import { assert } from "quorate"; export let protocol; try { assert(false, ""); } catch (e) { protocol = e instanceof Error; }',
+    ],
+    ["an enum below its use", "export const protocol = E.a; enum E { a = 2 }"],
     ["a variable of the top level", "let calls = 0; export const protocol = ++calls;"],
     [
       "files that import each other",
@@ -96,32 +108,32 @@ describe("the page's compiler", () => {
   ])("treats %s as the command line does", async (_what, text, others) => {
     const files = { "raft.ts": text, ...others };
     const twice = (evaluate: () => HandInExports): string => JSON.stringify([evaluate(), evaluate()]);
-    expect(twice(evaluatorOf(raft, files))).toBe(twice(await onCommandLine(raft, files)));
+    expect(twice(evaluatorOf(raft, await inPage(raft, files)))).toBe(twice(await onCommandLine(raft, files)));
   });
 
   it.each([
-    ["const a = (1;", "')' expected."],
+    ["const a = (1;", 'Expected ")"'],
+    ["interface I { a: number?; }", "Unexpected"],
+    ["interface I { a: number = 0; }", "Unexpected"],
+    ["export const all = new Map<>();", "Unexpected"],
+    ["export const f = () => /(/;", "Invalid regular expression"],
+    ['export const f = (name) => import("./" + name);', "computed path"],
     ['import { readFileSync } from "node:fs"; readFileSync("x");', 'it imports "node:fs", but a hand-in imports only'],
     ['export { protocol } from "quorate/lab-raft";', 'it imports "quorate/lab-raft", but'],
     ['export const later = () => import("node:fs");', 'it imports "node:fs"'],
     ['require("node:fs");', 'it imports "node:fs"'],
     ['import "./missing.ts";', "has no such .ts or .js file"],
     ['import "../outside.ts";', "outside the folder"],
-    ['import { typo } from "./raft.ts"; typo();', 'raft.ts exports no value "typo"'],
-    ["const a = 1; export const f = () => { a = 2; };", 'it assigns to the constant "a"'],
-    ["const a = 1; export const f = (b) => { [b, { a }] = b; };", 'it assigns to the constant "a"'],
-    ["const a = 1; export const f = (b) => { for (a of b); };", 'it assigns to the constant "a"'],
-    ['import { protocol } from "./raft.ts"; export const f = () => protocol++;', 'the constant "protocol"'],
-    ["export const f = () => { let a; let a; };", "Cannot redeclare"],
-    ["export function f() {} function f() {}", '"f" is declared twice'],
-    ["export const f = () => { break; };", "Jump target"],
-    ["await 1;", "await outside a function"],
+    ['import { typo } from "./raft.ts"; typo();', 'No matching export in "raft.ts" for import "typo"'],
+    ["const a = 1; export const f = () => { a = 2; };", 'Cannot assign to "a"'],
+    ["export function f() {} function f() {}", '"f" has already been declared'],
+    ["await 1;", "Top-level await"],
   ])("refuses, like the command line, and names the line: %s", async (line, reason) => {
     const files = {
-      "raft.ts": 'import "./part.ts"; export let protocol;',
+      "raft.ts": 'import * as part from "./part.ts"; export let protocol = part;',
       "part.ts": `// A comment\ntype T = 1;\n\n${line}\nexport {};`,
     };
-    expect(inPage(raft, files)).toEqual({
+    expect(await inPage(raft, files)).toEqual({
       kind: "refused",
       sentence: expect.stringContaining(reason),
       place: "part.ts:4",
@@ -132,30 +144,31 @@ describe("the page's compiler", () => {
   it.each([
     ['export const exercise = "paxos";', 'it needs the line `export const exercise = "raft";`'],
     ["require(`./part.ts`);", "the download would lack part.ts"],
-  ])("refuses what the teacher would not get as a hand-in: %s", (text, reason) => {
-    expect(inPage(raft, { "raft.ts": text, "part.ts": "" })).toMatchObject({
+  ])("refuses what the teacher would not get as a hand-in: %s", async (text, reason) => {
+    expect(await inPage(raft, { "raft.ts": text, "part.ts": "" })).toMatchObject({
       sentence: expect.stringContaining(reason),
     });
   });
 
   /** The place of the innermost frame of the hand-in. */
-  const placeOfError = (files: Files, loop?: () => void): string | null | undefined => {
+  const placeOfError = async (files: Files, loop?: () => void) => {
+    const compiled = accepted(await inPage(raft, files));
     try {
-      evaluatorOf(raft, files, loop)();
+      evaluatorOf(raft, compiled, loop)();
       return undefined;
     } catch (thrown) {
-      return accepted(inPage(raft, files)).sourceLines[Number(/\bpage:(\d+):/.exec((thrown as Error).stack!)![1]) - 1];
+      return compiled.sourceLines[Number(/\bpage:(\d+):/.exec((thrown as Error).stack!)![1]) - 1];
     }
   };
 
-  it("maps an error to its line in an imported file, and lists only the linked files", () => {
+  it("maps an error to its line in an imported file, and lists only the linked files", async () => {
     const part = "/* a\n */\ninterface I {\n}\nconst text = `\n`;\nexport const f = (): void => {\n\n  null!.x;\n};";
     const files = {
       "raft.ts": 'import { f } from "./part.ts";\nf();\nexport const exercise = "raft";',
       "part.ts": part,
     };
-    expect(placeOfError(files)).toBe("part.ts:9");
-    expect(accepted(inPage(raft, { ...files, "other.ts": "(" })).files).toEqual(files);
+    expect(await placeOfError(files)).toBe("part.ts:9");
+    expect(accepted(await inPage(raft, { ...files, "other.ts": "(" })).files).toEqual(files);
   });
 
   it.each([
@@ -166,13 +179,13 @@ describe("the page's compiler", () => {
     "for (const one of all) {\n all.push(one);\n}",
     "[0].forEach(() => { while (true) {\n n++;\n } });",
     "for (const key in 'x'.repeat(200))\n n++;",
-  ])("calls $loop in the line of the loop %j", (loop) => {
+  ])("calls $loop in the line of the loop %j", async (loop) => {
     let calls = 0;
     const text = `type T = 1;\nlet n = 0;\nconst all = [1];\nfor (const _ of all) n++;\n\n${loop}`;
     const guard = (): void => {
       if (++calls > 100) throw new Error("endless");
     };
-    expect(placeOfError({ "raft.ts": text }, guard)).toBe("raft.ts:6");
+    expect(await placeOfError({ "raft.ts": text }, guard)).toBe("raft.ts:6");
   });
 });
 

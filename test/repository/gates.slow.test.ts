@@ -159,9 +159,10 @@ describe("folder dependencies", () => {
     "course/service-scenarios": [...machines, ...simulation, "tools/lesson-engine", "course/textbook"],
     "course/lab": lab,
     "course/grading": [...searches, "service/consensus", "course/textbook"],
-    "course/hand-ins": [...pure, ...tools],
-    studio: [...pure, "tools/searches"],
-    cli: [...pure, ...service, ...tools, "programs", "course/hand-ins"],
+    "course/bundler": lab,
+    "course/hand-ins": [...pure, ...tools, "course/bundler"],
+    studio: [...pure, "tools/searches", "course/bundler"],
+    cli: [...pure, ...service, ...tools, "programs", "course/bundler", "course/hand-ins"],
     entries: [...lab, ...service, ...tools, "programs"],
   };
   const projects = Object.keys(allowed);

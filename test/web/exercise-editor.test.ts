@@ -121,15 +121,15 @@ it("a binary file and a full storage each get a sentence, and the text stays", a
   expect((await download(page)).map(String)).toEqual([`${name}.ts`, `// unsaved\n${starter}`]);
 });
 
-it("the editor works if its worker can't be loaded, and says what is missing", async () => {
+it("the editor works if its workers can't be loaded, and says what is missing", async () => {
   const page = await open("about:blank");
-  await page.route("**/editor/worker.js", (route) => route.abort());
+  await page.route("**/editor/*-worker.js", (route) => route.abort());
   await page.goto(url);
   await prepend(page, "// typed\n");
   await page.getByText("Completion and type errors are off").waitFor();
   await click(page, "Check");
   await page.getByText("The compiler failed: its code could not be loaded.").waitFor();
-  await page.unroute("**/editor/worker.js");
+  await page.unroute("**/editor/*-worker.js");
   await prepend(page, "const = 1;\n");
   await click(page, "Check");
   await page.locator(".marked-line").waitFor();

@@ -110,6 +110,7 @@ it.each([
     /messages never stop/i,
   ],
   ["a loop at the top level", `while (true) {}\n${eager}`, /cannot be loaded.*does not end.*broadcast.ts:1/],
+  ["an error after a test for a global", inHandler("throw new Error(typeof performance);"), /threw.*undefined/],
   ["a clock", inHandler("new Date();"), /Date is not available/],
   ["the network", inHandler('fetch("/reached");'), /fetch is not defined/],
   ["a global of the worker", inHandler("io.note(String(self));"), new RegExp(`self is not defined.*ts:${added}`)],
@@ -118,6 +119,7 @@ it.each([
     inHandler(`new Set().${"union" in Set.prototype ? "newer" : "union"}(s.seen);`),
     /is not a function/,
   ],
+  ["a changed limit of the engine", `Error.stackTraceLimit = 50;\n${eager}`, /global object/],
   ["a replaced method", `Array.prototype.copyWithin = () => [];\n${eager}`, /global object/],
   ["a change of a global object", `Object.assign(Array.prototype, { last: 1 });\n${eager}`, /global object/],
 ])("%s fails the first test with a sentence", async (_, text, sentence) => {

@@ -2,10 +2,10 @@ import vm from "node:vm";
 import { remedies } from "../../tools/searches/remedies.ts";
 
 /**
- * The classes that the realm shares with the host. The host copies states and messages with its own classes, and
- * `instanceof` must hold for the copies too.
+ * The classes that the realm shares with the host. The host copies states and messages, and throws errors, with its
+ * own classes. `instanceof` must hold for these objects too.
  */
-const dataClasses = [Object, Array, Map, Set, Uint8Array];
+const dataClasses = [Object, Array, Map, Set, Uint8Array, Error, RangeError, TypeError];
 
 /**
  * The script that sets up the new realm. It silences `console`, because a search calls handlers millions of times and
@@ -29,9 +29,10 @@ const setUp = `"use strict"; ({ time, chance, timers }, clone, outer) => {
         return isInstance.call(this, value) || (this === globalThis[twin.name] && value instanceof twin);
       },
     });
-  // If these were frozen values, an error could not get its own by assignment.
-  for (const { prototype } of [Error, RangeError, TypeError])
-    for (const key of ["name", "message"]) {
+  // If these were frozen values, an object could not get its own name or toString by assignment. The check
+  // for plain data knows a prototype by the value of its constructor.
+  for (const { prototype } of [Object, Error, RangeError, TypeError])
+    for (const key of Object.getOwnPropertyNames(prototype).filter((key) => !/^(?:constructor|__proto__)$/.test(key))) {
       const usual = prototype[key];
       Object.defineProperty(prototype, key, {
         get: () => usual,

@@ -7,8 +7,8 @@ import { exitUnknown, exitUsage } from "../../tools/errors/exit-code.ts";
 import { PropertyError } from "../../tools/simulator/engine/recorder.ts";
 import { sourceLineOf } from "../../tools/simulator/index.ts";
 import { isModulePath } from "../../tools/user-files/module-path.ts";
+import type { HandInParts } from "../bundler/bundle-files.ts";
 import { exerciseErrorText } from "../grading/examiner.ts";
-import type { HandInParts } from "./own-files.ts";
 
 /** How a place in each file of a hand-in begins. */
 const placesIn = ({ files }: HandInParts): readonly string[] => [...files.keys()].map((name) => `${basename(name)}:`);

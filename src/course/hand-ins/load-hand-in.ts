@@ -8,6 +8,7 @@ import type { AnyScenario, Scenario } from "../../tools/simulator/index.ts";
 import { hashOfProgram } from "../../tools/user-files/build-bundle.ts";
 import { loadError } from "../../tools/user-files/load-error.ts";
 import { isModulePath } from "../../tools/user-files/module-path.ts";
+import type { HandInParts } from "../bundler/bundle-files.ts";
 import { handInScenario, selectedTest, stackOf } from "../lab/exercises/hand-in.ts";
 import { findExercise } from "../lab/exercises/index.ts";
 import { withoutVariables } from "../lab/exercises/without-variables.ts";
@@ -17,7 +18,6 @@ import { type CompiledHandIn, compileHandIn } from "./compile-hand-in.ts";
 import { exerciseError } from "./exercise-error.ts";
 import { handInBytesMax, handInText } from "./hand-in-text.ts";
 import { loadExercise } from "./load-exercise.ts";
-import type { HandInParts } from "./own-files.ts";
 
 /**
  * The exercise for which a file is a hand-in, or undefined. `given` is the value of `--exercise`. With it, a file that

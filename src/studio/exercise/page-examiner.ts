@@ -2,8 +2,8 @@ import { type Examiner, exerciseErrorText, type Judged } from "../../course/grad
 import type { ExploreReport, RunReport } from "../../tools/reports/reports.ts";
 import type { ExploreTask, RunTask } from "../../tools/searches/search-task.ts";
 import type { Simulator } from "../page/simulator.ts";
+import { HandInError } from "./hand-in-error.ts";
 import type { ShownExercise } from "./shown-exercise.ts";
-import { HandInError } from "./workspace/hand-in-error.ts";
 
 /** A line of the student's in a sentence, such as `raft.ts:12`. */
 export const placePattern: RegExp = /([^\s(]+\.[cm]?[jt]s:\d+)/;

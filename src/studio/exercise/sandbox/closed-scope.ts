@@ -39,41 +39,42 @@ const hostNames = (language: readonly string[]): readonly string[] => {
   return names.filter((name) => /^[A-Za-z_]\w*$/.test(name) && !language.includes(name));
 };
 
-const methodOf = (holder: object, key: PropertyKey): unknown => {
-  const { value } = Object.getOwnPropertyDescriptor(holder, key)!;
-  return typeof value === "function" ? value : undefined;
-};
+/** The value of a property, without calling a getter. */
+const valueAt = (holder: object, key: PropertyKey): unknown => Object.getOwnPropertyDescriptor(holder, key)!.value;
 
 /** The worker's realm, reduced to the language of the Node that has made the site. */
 export class ClosedScope {
   readonly #globals: readonly string[];
   readonly #builtIns: ReadonlyMap<string, object>;
-  readonly #methodsAtStart: readonly unknown[];
-  #hidden: readonly string[] = [];
+  readonly #valuesAtStart: readonly unknown[];
+  readonly #hidden: readonly string[];
 
   constructor(language: Language) {
     this.#globals = Object.keys(language).filter((name) => !name.includes("."));
     this.#builtIns = builtInsOf(globalThis, this.#globals);
     for (const [name, builtIn] of this.#builtIns)
       for (const key of Object.getOwnPropertyNames(builtIn))
-        if (language[name]?.includes(key) === false && methodOf(builtIn, key) !== undefined)
+        if (language[name]?.includes(key) === false && typeof valueAt(builtIn, key) === "function")
           Reflect.deleteProperty(builtIn, key);
-    this.#methodsAtStart = this.#methods();
+    this.#valuesAtStart = this.#values();
+    this.#hidden = [...new Set(hostNames(this.#globals))];
   }
 
   /** The command line freezes the language's objects. Here the simulator shares them, and freezing would slow it down. */
   get hasChanged(): boolean {
-    const [now, before] = [this.#methods(), this.#methodsAtStart];
-    return now.length !== before.length || now.some((method, at) => method !== before[at]);
+    const [now, before] = [this.#values(), this.#valuesAtStart];
+    return now.length !== before.length || now.some((value, at) => !Object.is(value, before[at]));
   }
 
   /** Runs the expression of a hand-in's top level, in which the call `$loop()` begins every loop body. */
   topLevelOf(code: string, onLoop: () => void): TopLevel {
-    const given = { ...standIns(this.#globals), $loop: Object.freeze(() => onLoop()) };
-    this.#hidden = [...new Set(hostNames(this.#globals))].filter((name) => !Object.hasOwn(given, name));
+    // Code that asks whether a global exists must learn that it doesn't.
+    const probed = this.#hidden.filter((name) => new RegExp(`\\btypeof ${name}\\b`).test(code));
+    const absent = Object.fromEntries(probed.map((name) => [name, undefined]));
+    const given = { ...absent, ...standIns(this.#globals), $loop: Object.freeze(() => onLoop()) };
     // The code starts on the first line, so that its lines keep their numbers. The sandbox's policy forbids `eval`. The
     // declaration after `return` is never reached, so any use of the worker's globals throws.
-    const body = `{ return (${code}\n); let ${this.#hidden}; }`;
+    const body = `{ return (${code}\n); let ${this.#hidden.filter((name) => !Object.hasOwn(given, name))}; }`;
     const text = `"use strict"; self.$handIn = (${Object.keys(given)}) => ${body};\n//# sourceURL=${scriptName}`;
     importScripts(URL.createObjectURL(new Blob([text], { type: "text/javascript" })));
     const handIn: (...values: readonly unknown[]) => TopLevel = Reflect.get(globalThis, "$handIn");
@@ -87,7 +88,7 @@ export class ClosedScope {
     return name !== undefined && this.#hidden.includes(name) ? `${name} is not defined` : message;
   }
 
-  #methods(): readonly unknown[] {
-    return [...this.#builtIns.values()].flatMap((one) => Reflect.ownKeys(one).map((key) => methodOf(one, key)));
+  #values(): readonly unknown[] {
+    return [...this.#builtIns.values()].flatMap((one) => Reflect.ownKeys(one).map((key) => valueAt(one, key)));
   }
 }

@@ -1,4 +1,5 @@
-import { type ResolvedImport, resolveImport } from "../../../course/lab/exercises/hand-in-imports.ts";
+import { type HandInFolder, resolveImport } from "../../../course/lab/exercises/hand-in-imports.ts";
+import type { Exercise } from "../../../course/textbook/exercise.setup.ts";
 
 /** What the workspace needs to know of an exercise. */
 export interface Assignment {
@@ -32,14 +33,17 @@ export type Compiled =
 
 export const mainFileOf = ({ name }: Pick<Assignment, "name">): string => `${name}.ts`;
 
-/** What `specifier` means in the file `importer`, by the rule of the command line. */
-export const resolveIn = (assignment: Assignment, files: Files, importer: string, specifier: string): ResolvedImport =>
-  resolveImport(
-    specifier,
-    importer,
-    { main: mainFileOf(assignment), textOf: (name) => files[name] },
-    { name: assignment.name, mayImport: Object.fromEntries(assignment.mayImport.map((supplied) => [supplied, {}])) },
-  );
+export const folderOf = (assignment: Assignment, files: Files): HandInFolder => ({
+  main: mainFileOf(assignment),
+  textOf: (name) => files[name],
+});
+
+/** As much of the exercise as the compiler needs. */
+export const rulesOf = ({ name, roles, mayImport }: Assignment): Pick<Exercise, "name" | "roles" | "mayImport"> => ({
+  name,
+  roles,
+  mayImport: Object.fromEntries(mayImport.map((supplied) => [supplied, {}])),
+});
 
 /** Comments and strings match too, so that an import inside them is skipped. */
 const importPattern =
@@ -47,10 +51,11 @@ const importPattern =
 
 /** The exercise's file and all that it imports, even for types only. Syntax errors don't hide an import. */
 export const handInNames = (assignment: Assignment, files: Files): readonly string[] => {
-  const names = new Set([mainFileOf(assignment)]);
+  const [folder, rules] = [folderOf(assignment, files), rulesOf(assignment)];
+  const names = new Set([folder.main]);
   for (const name of names)
     for (const [, specifier] of files[name]!.matchAll(importPattern)) {
-      const found = specifier === undefined ? undefined : resolveIn(assignment, files, name, specifier);
+      const found = specifier === undefined ? undefined : resolveImport(specifier, name, folder, rules);
       if (found?.kind === "file") names.add(found.name);
     }
   return [...names];

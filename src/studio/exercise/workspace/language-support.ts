@@ -4,7 +4,7 @@ import type { Extension } from "@codemirror/state";
 import { hoverTooltip, type Tooltip } from "@codemirror/view";
 import { type Signal, signal } from "@preact/signals";
 import { fetchFile } from "../../course/course-index.ts";
-import type { Calls, Description, Source } from "./worker/messages.ts";
+import type { Description, LanguageCalls, Source } from "./worker/messages.ts";
 import { editorFile, WorkerClient } from "./worker-client.ts";
 
 const element = (tag: string, text: string): HTMLElement =>
@@ -39,7 +39,7 @@ export class LanguageSupport {
   readonly notice: Signal<string> = signal("");
   readonly #mayImport: readonly string[];
   readonly #compiled: Promise<unknown>;
-  #worker: WorkerClient | undefined;
+  #worker: WorkerClient<LanguageCalls> | undefined;
   #configured: Promise<void> | undefined;
 
   /** The worker starts after `compiled`, so that on few cores it doesn't delay the first check. */
@@ -90,12 +90,12 @@ export class LanguageSupport {
   }
 
   /** Returns null if the call fails, because the editor is usable without its result. */
-  async #call<Name extends keyof Calls>(
+  async #call<Name extends keyof LanguageCalls>(
     name: Name,
-    ...args: Parameters<Calls[Name]>
-  ): Promise<ReturnType<Calls[Name]> | null> {
+    ...args: Parameters<LanguageCalls[Name]>
+  ): Promise<ReturnType<LanguageCalls[Name]> | null> {
     await this.#compiled;
-    this.#worker ??= new WorkerClient();
+    this.#worker ??= new WorkerClient("language-worker.js");
     this.#configured ??= this.#configure(this.#worker);
     await this.#configured;
     try {
@@ -108,7 +108,7 @@ export class LanguageSupport {
   }
 
   /** The page downloads the declarations, because the worker's policy allows no connection. */
-  async #configure(worker: WorkerClient): Promise<void> {
+  async #configure(worker: WorkerClient<LanguageCalls>): Promise<void> {
     try {
       const response = await fetchFile(editorFile("declarations.json").href);
       await worker.call("configure", await response.text(), this.#mayImport);

@@ -12,14 +12,15 @@ interface Pending {
   readonly reject: (error: Error) => void;
 }
 
-/** One instance of the editor's worker. Once it has failed, it rejects every call with the cause. */
-export class WorkerClient {
-  readonly #worker = new Worker(editorFile("worker.js"));
+/** One of the editor's workers. Once it has failed, it rejects every call with the cause. */
+export class WorkerClient<Own extends Calls> {
+  readonly #worker: Worker;
   readonly #pending: Pending[] = [];
   #deadline: ReturnType<typeof setTimeout> | undefined;
   #failure: Error | undefined;
 
-  constructor() {
+  constructor(script: string) {
+    this.#worker = new Worker(editorFile(script));
     this.#worker.onerror = () => this.close("its code could not be loaded");
     this.#worker.onmessage = ({ data }: MessageEvent<Reply>) => {
       const pending = this.#pending.shift();
@@ -33,7 +34,10 @@ export class WorkerClient {
     return this.#failure !== undefined;
   }
 
-  call<Name extends keyof Calls>(name: Name, ...args: Parameters<Calls[Name]>): Promise<ReturnType<Calls[Name]>> {
+  call<Name extends keyof Own & string>(
+    name: Name,
+    ...args: Parameters<Own[Name]>
+  ): Promise<Awaited<ReturnType<Own[Name]>>> {
     if (this.#pending.length >= pendingMax) this.close("it does not answer");
     if (this.#failure !== undefined) return Promise.reject(this.#failure);
     return new Promise((resolve, reject) => {

@@ -8,9 +8,12 @@ import { packed } from "./hand-in-files.ts";
 import { LanguageSupport } from "./language-support.ts";
 import { movedLine } from "./moved-line.ts";
 import type { SavedWork } from "./saved-work.ts";
+import type { CompilerCalls } from "./worker/messages.ts";
 import { WorkerClient } from "./worker-client.ts";
 
 export type { Assignment, Compiled };
+
+const newCompiler = (): WorkerClient<CompilerCalls> => new WorkerClient("compiler-worker.js");
 
 /** The student's files for one exercise, with their editor and their compiler. */
 export class Workspace {
@@ -22,8 +25,7 @@ export class Workspace {
   readonly editor: Editor;
   readonly #assignment: Assignment;
   readonly #stopFollowing: () => void;
-  /** The language service has another instance of the worker, so that compiling never waits for type checking. */
-  #compiler = new WorkerClient();
+  #compiler = newCompiler();
   #isClosed = false;
 
   constructor(assignment: Assignment) {
@@ -46,7 +48,7 @@ export class Workspace {
   }
 
   async compile(): Promise<Compiled> {
-    if (this.#compiler.hasFailed && !this.#isClosed) this.#compiler = new WorkerClient();
+    if (this.#compiler.hasFailed && !this.#isClosed) this.#compiler = newCompiler();
     try {
       return await this.#compiler.call("compile", this.#assignment, this.files.texts.peek());
     } catch (thrown) {

@@ -1,5 +1,5 @@
+import type { HandInParts } from "../../../../course/bundler/bundle-files.ts";
 import type { Judged } from "../../../../course/grading/examiner.ts";
-import type { HandInParts } from "../../../../course/hand-ins/own-files.ts";
 import type { Drawing } from "../../../../tools/reports/draw-violation.ts";
 
 /** The width of a feedback page, and how its text diagrams are drawn. */

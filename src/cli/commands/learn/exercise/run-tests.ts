@@ -1,9 +1,9 @@
+import type { HandInParts } from "../../../../course/bundler/bundle-files.ts";
 import { seedDefault } from "../../../../course/grading/examiner.ts";
 import type { TestResult } from "../../../../course/grading/grade.ts";
 import { judgeTests } from "../../../../course/grading/judge-tests.ts";
 import { partsOf } from "../../../../course/hand-ins/compile-hand-in.ts";
 import { exerciseOf } from "../../../../course/hand-ins/load-hand-in.ts";
-import type { HandInParts } from "../../../../course/hand-ins/own-files.ts";
 import type { Exercise, ExerciseTest } from "../../../../course/textbook/exercise.setup.ts";
 import { plainTerminal } from "../../../../tools/reports/text/terminal-text.ts";
 import { searchPool } from "../../../../tools/workers/search-pool.ts";

@@ -1,6 +1,6 @@
+import type { HandInParts } from "../../../../course/bundler/bundle-files.ts";
 import type { Evidence, Explanation, Search } from "../../../../course/grading/examiner.ts";
 import { variableHint } from "../../../../course/grading/variable-hint.ts";
-import type { HandInParts } from "../../../../course/hand-ins/own-files.ts";
 import { type ExerciseTest, runsOf } from "../../../../course/textbook/exercise.setup.ts";
 import { shellWord } from "../../../../service/host/shell-word.ts";
 import type { DrawnViolation } from "../../../../tools/reports/draw-violation.ts";

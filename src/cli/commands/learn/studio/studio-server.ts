@@ -30,6 +30,9 @@ const pagePolicy =
  */
 const workerPolicy = "default-src 'none'; script-src 'self'; worker-src 'none'";
 
+/** The compiler of the exercises is WebAssembly. It runs no code of the user's. */
+const compilerPolicy = workerPolicy.replace("'self'", "'self' 'wasm-unsafe-eval'");
+
 const headersOf = (
   type: keyof typeof types,
   policy = type === "html" ? pagePolicy : workerPolicy,
@@ -80,7 +83,8 @@ const builtContent = (path: string): Content => {
   const type = path === "/" ? "html" : (served.exec(path)?.[1] as "js" | "css" | "json" | undefined);
   if (type === undefined) return notFound;
   try {
-    return { type, body: readFileSync(builtFile(path === "/" ? "studio/index.html" : path.slice(1))) };
+    const body = readFileSync(builtFile(path === "/" ? "studio/index.html" : path.slice(1)));
+    return { type, body, ...(path === "/studio/editor/compiler-worker.js" && { policy: compilerPolicy }) };
   } catch {
     return notFound;
   }

@@ -1,7 +1,7 @@
 import ts from "typescript";
 import { toolNames } from "../../../../course/lab/exercises/toolkit.ts";
 import type { Files } from "../assignment.ts";
-import type { Calls, Cursor, Description, Problem, Source, Span } from "./messages.ts";
+import type { Cursor, Description, LanguageCalls, Problem, Source, Span } from "./messages.ts";
 
 /** The folder of the student's files. */
 const home = "/hand-in/";
@@ -85,7 +85,7 @@ export class LanguageService {
     }));
   }
 
-  suggestions(cursor: Cursor): ReturnType<Calls["suggestions"]> {
+  suggestions(cursor: Cursor): ReturnType<LanguageCalls["suggestions"]> {
     const found = this.#service.getCompletionsAtPosition(this.#open(cursor), cursor.at, {});
     // TypeScript lists the words of the file as warnings where it knows nothing.
     const entries = (found?.entries ?? []).filter(({ kind }) => kind !== ts.ScriptElementKind.warning);

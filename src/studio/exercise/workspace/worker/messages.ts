@@ -32,9 +32,12 @@ export interface Cursor extends Source {
   readonly at: number;
 }
 
-/** What the worker can do. The page must call `configure` before the functions of the language service. */
-export interface Calls {
-  readonly compile: (assignment: Assignment, files: Files) => Compiled;
+export type CompilerCalls = {
+  readonly compile: (assignment: Assignment, files: Files) => Promise<Compiled>;
+};
+
+/** The page must call `configure` first. */
+export type LanguageCalls = {
   /** `declarations` is the JSON text that the build writes. */
   readonly configure: (declarations: string, mayImport: readonly string[]) => void;
   readonly problems: (source: Source) => readonly Problem[];
@@ -42,10 +45,13 @@ export interface Calls {
   readonly suggestions: (cursor: Cursor) => { readonly all: readonly Suggestion[]; readonly span: Span | undefined };
   readonly describeSuggestion: (cursor: Cursor, label: string) => Description | null;
   readonly describe: (cursor: Cursor) => (Description & Span) | null;
-}
+};
+
+/** What a worker can do. */
+export type Calls = { readonly [name: string]: (...args: never) => unknown };
 
 export interface Call {
-  readonly name: keyof Calls;
+  readonly name: string;
   readonly args: readonly unknown[];
 }
 

@@ -2,11 +2,4 @@
 export class HandInError extends Error {
   override readonly name: string = "HandInError";
   readonly code: "HAND_IN" = "HAND_IN";
-  /** Such as `raft.ts:12`. */
-  readonly place: string | undefined;
-
-  constructor(reason: string, place?: string | null) {
-    super(reason);
-    this.place = place ?? undefined;
-  }
 }
