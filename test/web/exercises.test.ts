@@ -110,7 +110,7 @@ it.each([
     /messages never stop/i,
   ],
   ["a loop at the top level", `while (true) {}\n${eager}`, /cannot be loaded.*does not end.*broadcast.ts:1/],
-  ["an error after a test for a global", inHandler("throw new Error(typeof performance);"), /threw.*undefined/],
+  ["an error after a test for a global", inHandler("throw new Error(typeof performance);"), /throws: undefined/],
   ["a clock", inHandler("new Date();"), /Date is not available/],
   ["the network", inHandler('fetch("/reached");'), /fetch is not defined/],
   ["a global of the worker", inHandler("io.note(String(self));"), new RegExp(`self is not defined.*ts:${added}`)],

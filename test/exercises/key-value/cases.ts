@@ -131,7 +131,7 @@ export const cases: Cases = {
           "timer: { retry: (s, io) => (s.tries = (s.tries ?? 0) + 1) <= 40 && send(s, io) },",
         ],
       ],
-      test: "lost-replies",
+      test: "long-partition",
       property: "KV4",
     },
     {

@@ -18,7 +18,16 @@ import { minorityOf } from "../../../exercise-workloads.setup.ts";
 import { idsFrom } from "../../../roles.setup.ts";
 import { protocol } from "../../raft/lab-raft.ts";
 import { boundedDisk, callProperties } from "./properties.ts";
-import { type Cast, deposedLeader, failover, laggingServer, longLog, lostReplies, type Schedule } from "./schedules.ts";
+import {
+  type Cast,
+  deposedLeader,
+  failover,
+  laggingServer,
+  longLog,
+  longPartition,
+  lostReplies,
+  type Schedule,
+} from "./schedules.ts";
 import { starter, task } from "./texts.ts";
 import { timeScaleOf } from "./time-scale.ts";
 import { bulky, mixed, variedWorkloadOf, workloadOf } from "./workloads.ts";
@@ -114,14 +123,20 @@ const planned =
 const plannedTests: readonly ExerciseTest<Role>[] = [
   changedTest(
     "lost-replies",
-    "A client gets no replies for a long time, and servers restart meanwhile.",
-    { points: 6, processes: 5, runs: 50 },
+    "A client gets no replies for a while, and servers restart meanwhile.",
+    { points: 5, processes: 5, runs: 50 },
     planned(lostReplies(mixed, 6, 800)),
+  ),
+  changedTest(
+    "long-partition",
+    "A client gets no replies for ten seconds.",
+    { points: 2, processes: 5, runs: 2 },
+    planned(longPartition),
   ),
   changedTest(
     "deposed-leader",
     "A client reads from a server that is cut off, while another client writes.",
-    { points: 6, processes: 5, runs: 120 },
+    { points: 5, processes: 5, runs: 120 },
     planned(deposedLeader),
   ),
 ];

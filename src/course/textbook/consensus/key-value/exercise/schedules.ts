@@ -60,10 +60,17 @@ export const deposedLeader: Schedule = (cast, draw) =>
 /** Fifty retries at the suggested interval. */
 export const longCutMs = 10_000;
 
+/** The first client must keep trying, and the servers must remember its call while the others go on. */
+export const longPartition: Schedule = ({ servers, clients: [deaf, ...others] }) => ({
+  plan: [oneWay(servers, [deaf!], 1, longCutMs)],
+  workload: (own) => [scriptOf(own, deaf!, appends, 2, 600), ...workloadOf(others, mixed, 12, longCutMs / 6)(own)],
+  windowMs: longCutMs,
+});
+
 /**
  * The servers receive the retries of one client, but their replies are lost. Meanwhile the other clients make `length`
  * calls each, and one server or all of them restart. With `bulky` calls, a snapshot has replaced the first attempt by then.
- * The client may only put, because a put looks as if it could be repeated. A few cuts are long, in case someone gives up.
+ * The client may only put, because a put looks as if it could be repeated.
  */
 export const lostReplies =
   (mix: Mix, length: number, pauseMsMax: number): Schedule =>
@@ -71,7 +78,7 @@ export const lostReplies =
     const cutAt = draw.between("cut", 500, 900);
     const crashAt = cutAt + draw.between("crash", 200, 2_000);
     const recoverAt = crashAt + draw.pick("downtime", [10, 700]);
-    const healAt = recoverAt + (draw.chance("long cut", 0.08) ? longCutMs : draw.pick("heal", [10, 700]));
+    const healAt = recoverAt + draw.pick("heal", [10, 700]);
     const repeated = draw.chance("puts", 0.3) ? puts : appends;
     const victims = draw.chance("all servers", 0.6) ? servers : [draw.pick("server", servers)];
     return {
