@@ -33,6 +33,7 @@ it.each([
   ["shares a global", sharing("globalThis.cell"), /not extensible/],
   ["shares a field of a built-in", sharing("Math.max.cell"), /not extensible/],
   ["shares a field of an imported function", sharing("stack.cell"), /not extensible/],
+  ["shares a field of an inherited method", sharing("[].valueOf.cell"), /not extensible/],
   ["patches a prototype", withTop("Array.prototype.every = () => true;"), /read only/],
   ["imports a finished protocol", withTop('import { protocols } from "quorate"; protocols.x();'), /uses "protocols"/],
   ["imports another entry", withTop('import "quorate/protocols";'), /imports "quorate\/protocols"/],

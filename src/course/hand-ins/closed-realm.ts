@@ -33,7 +33,7 @@ const setUp = `"use strict"; ({ time, chance, timers }, clone, outer) => {
   // for plain data knows a prototype by the value of its constructor.
   for (const { prototype } of [Object, Error, RangeError, TypeError])
     for (const key of Object.getOwnPropertyNames(prototype).filter((key) => !/^(?:constructor|__proto__)$/.test(key))) {
-      const usual = prototype[key];
+      const usual = Object.freeze(prototype[key]);
       Object.defineProperty(prototype, key, {
         get: () => usual,
         set(value) {

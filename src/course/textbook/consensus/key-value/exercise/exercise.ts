@@ -124,7 +124,7 @@ const plannedTests: readonly ExerciseTest<Role>[] = [
   changedTest(
     "lost-replies",
     "A client gets no replies for a while, and servers restart meanwhile.",
-    { points: 5, processes: 5, runs: 50 },
+    { points: 5, processes: 5, runs: 80 },
     planned(lostReplies(mixed, 6, 800)),
   ),
   changedTest(
@@ -158,7 +158,7 @@ const snapshotTests: readonly ExerciseTest<Role>[] = [
   changedTest(
     "snapshot-restarts",
     "Servers restart from snapshots, while a client retries a call that they cover.",
-    { points: 7, processes: 6, runs: 30 },
+    { points: 7, processes: 6, runs: 45 },
     planned(lostReplies(bulky, 30, 60)),
   ),
   changedTest(
