@@ -103,7 +103,7 @@ it("doesn't take a long run of short steps for a loop", () => {
 it("doesn't fail a hand-in whose fast tick reaches the event limit", () => {
   const text = replaced(solutionText("raft", "ticks.ts"), [["const tickMs = 25;", "const tickMs = 0.01;"]]);
   const { status, stdout } = quorate(["exercise", "check", writeHandIn(cwd, "fast.ts", text), "--test", "concurrent"]);
-  expect([status, stdout.replace(/\s+/g, " ")]).toEqual([2, expect.stringContaining("its timers fire too often")]);
+  expect([status, stdout.replace(/\s+/g, " ")]).toEqual([2, expect.stringContaining("is far shorter than the task")]);
 });
 
 const slowRaft = (more: readonly (readonly [string, string])[]): string =>
@@ -115,4 +115,11 @@ it.each(["2", "3", "4"])("doesn't count the heartbeats of a wait for the client'
     ["set(50)", "set(25)"],
   ]);
   expect(quorate(["exercise", "check", file, "--test", "budget", "--seed", seed]).status).toBe(0);
+});
+
+it("does not blame a later test for an exception in an async function", () => {
+  vary("tests: usual.tests.slice(0, 2)");
+  const withHelper = `${solution}\nconst log = async () => console.log(new Date());\nlog();`;
+  writeHandIn(cwd, "logs.ts", withHelper);
+  expect(check("logs.ts")).toMatchObject({ status: 0 });
 });

@@ -140,7 +140,7 @@ const notPassed = async (report: RunReport, trial: Trial): Promise<Judged | unde
   if (cut !== undefined)
     return {
       outcome: "unknown",
-      summary: `${tooLong}, and ended before ${propertyTitle(cut)} was met. Either the hand-in is stuck, or its timers fire too often. If the simpler tests pass, lengthen the shortest timeout.`,
+      summary: `${tooLong}, and ended before ${propertyTitle(cut)} was met. Probably the hand-in is stuck, and repeats its messages forever. But if one of its timeouts is far shorter than the task suggests, lengthen it.`,
     };
   const unchecked = trial.isStrict ? verdicts.find(({ exercised }) => exercised === 0) : undefined;
   // An unchecked property alone is not the hand-in's fault: its premise may be a fault that this test lacks.

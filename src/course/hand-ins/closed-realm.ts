@@ -53,10 +53,19 @@ const setUp = `"use strict"; ({ time, chance, timers }, clone, outer) => {
 }`;
 
 /**
+ * A hand-in's promises settle only after a search, so a rejection would end the worker during some later test. The page
+ * ignores it too. The host's own rejections stay fatal.
+ */
+const onRejection = (reason: unknown, promise: unknown): void => {
+  if (promise instanceof Promise && process.listenerCount("unhandledRejection") === 1) throw reason;
+};
+
+/**
  * Creates a JavaScript realm that has only the language's own globals, frozen, and none of Node's. It stops accidents
  * and simple tricks. It is not a sandbox: the objects that handlers receive lead back to the host's realm.
  */
 export const closedRealm = (): vm.Context => {
+  process.off("unhandledRejection", onRejection).on("unhandledRejection", onRejection);
   // The global object of an ordinary context can't be frozen. The types of Node 20 lack the constant.
   const plainGlobal = Reflect.get(vm.constants, "DONT_CONTEXTIFY") as unknown as vm.Context;
   const realm = vm.createContext(plainGlobal, { codeGeneration: { strings: false, wasm: false } });
