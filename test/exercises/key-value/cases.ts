@@ -271,6 +271,23 @@ export const cases: Cases = {
       property: "KV4",
     },
     {
+      name: "runs on a Raft that discards confirmed entries when it gets a snapshot",
+      of: "one-server.ts",
+      replaces: [["if (index > log.end || termAt(io, index) !== snapshot.term) log.cutFrom", "log.cutFrom", ownRaft]],
+      test: "slow-disk",
+      property: "KV3",
+    },
+    {
+      name: "runs on a Raft that restores a snapshot of entries that it has applied",
+      of: "one-server.ts",
+      replaces: [
+        ["if (index > s.applied) {", "if (index > log.first) {", ownRaft],
+        ["s.applied = index;", "s.applied = Math.max(s.applied, index);", ownRaft],
+      ],
+      test: "slow-disk",
+      property: "KV3",
+    },
+    {
       name: "runs on a Raft that indicates no snapshot after a restart",
       of: "one-server.ts",
       replaces: [["if (io.disk.log.first > 0) restore(s, io);", "s.applied = io.disk.log.first;", ownRaft]],

@@ -281,6 +281,21 @@ export const cases: Cases = {
       property: "Reconfiguration",
     },
     {
+      name: "confirms a shard before its commit, at a server that was elected",
+      of: "push.ts",
+      replaces: [
+        ["elected: logConfigurations,", "elected(s, io) { s.wasElected = true; logConfigurations(s, io); },"],
+        [
+          'if (transfer.kind === "parcel" ||',
+          `if (transfer.kind === "parcel" && s.wasElected && s.logged.length > 0)
+            for (const to of transfer.from) io.groups.send(to, { kind: "receipt", shard: transfer.shard, number: transfer.number });
+          if (transfer.kind === "parcel" ||`,
+        ],
+      ],
+      test: "isolated-server",
+      property: "KV4",
+    },
+    {
       name: "confirms a shard before it is in the log",
       of: "push.ts",
       replaces: [

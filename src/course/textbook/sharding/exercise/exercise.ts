@@ -27,6 +27,7 @@ import {
   faultsMs,
   handOver,
   inTurn,
+  isolatedServer,
   longPartition,
   lostReplies,
   outages,
@@ -81,7 +82,8 @@ const setupOf = (stacks: Stacks, test: Pick<ExerciseTest, "stage" | "processes">
     faults: { crashes: 8, partitions: 3, candidates: [...cluster.groups.flat(), ...cluster.clients] },
     windowMs: 1,
     // Many runs of the shrinker last until the liveness timeout, and the starting file must fail the first test quickly.
-    patienceMs: test.processes === smallest ? Math.ceil(100 + 3_000 * Math.min(1, scale)) : 10_000,
+    // A stuck run of twelve processes must reach eight times that timeout within the limit on events.
+    patienceMs: test.processes === smallest ? Math.ceil(100 + 3_000 * Math.min(1, scale)) : 5_000,
     dials: { gstMs: 0 },
     ...(test.stage === "faults" && {
       swarm: variantOf,
@@ -186,8 +188,14 @@ const hardTests = [
   plannedTest(
     "outages",
     "Most or all servers of a group restart together while shards move.",
-    { points: 7, processes: 9, runs: 24 },
+    { points: 5, processes: 9, runs: 24 },
     outages,
+  ),
+  plannedTest(
+    "isolated-server",
+    "During a move, a server reaches the other group, but not its own.",
+    { points: 2, processes: 9, runs: 24 },
+    isolatedServer,
   ),
   allFaultsTest({ points: 6, processes: 9, runs: 60 }),
   {

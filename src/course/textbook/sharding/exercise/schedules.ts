@@ -164,6 +164,28 @@ export const longPartition: Schedule = (cluster) => ({
   workload: inTurn(cluster, [1, 0, 1, 0]),
 });
 
+/**
+ * While two groups swap their shards, one server is cut off from its own group, but reaches the other. If it was the leader,
+ * what it submits is lost. In most runs the moves wait until then, and their messages reach only this server.
+ */
+export const isolatedServer: Schedule = (cluster, draw) => {
+  const group = draw.below("group", 2);
+  const [own, foreign] = [cluster.groups[group]!, cluster.groups[1 - group]!];
+  const server = draw.pick("server", own);
+  const peers = own.filter((other) => other !== server);
+  const cutAt = draw.chance("moves wait", 0.75) ? 2 * firstMoveMs : firstMoveMs;
+  const healAt = cutAt + 1_100;
+  return {
+    plan: [
+      partition([server], foreign, 1, cutAt),
+      partition(peers, foreign, 1, healAt),
+      partition([server], peers, cutAt, healAt),
+    ],
+    windowMs: healAt,
+    workload: inTurn(cluster, [1, 0, 1, 0]),
+  };
+};
+
 /** A put looks as if it could be repeated. Here that would erase what the other clients have appended meanwhile. */
 const repeatedPut: Schedule = ({ groups, clients: [deaf, ...others] }) => ({
   plan: [oneWay(groups.flat(), [deaf!], firstMoveMs, 3 * firstMoveMs)],

@@ -20,6 +20,8 @@ function \`shardOf(key)\`. The members of a group never change.
 - A process gets configuration 1 when it starts, and then 2, 3 and so on,
   without gaps. After a restart, it gets them again from 1. In configuration 1,
   all shards are empty.
+- After a restart, Raft may apply commands before the server gets any
+  configuration, even the first.
 - Each process gets a configuration at a different time, even within a group.
   Every process that is up gets it eventually.
 - A configuration may move any number of shards, or none. A group may own none.
@@ -27,6 +29,7 @@ function \`shardOf(key)\`. The members of a group never change.
 
 The exercise runs the controller as process 0, which never crashes. Diagrams
 show its \`reconfigure\`, \`announce\` and \`status\`. Don't send messages to it.
+They show your own variables after the prefix \`store[0]\`.
 
 ### The client
 

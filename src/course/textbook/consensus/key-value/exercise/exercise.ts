@@ -23,6 +23,7 @@ import {
   deposedLeader,
   failover,
   laggingServer,
+  lateConfirmations,
   longLog,
   longPartition,
   lostReplies,
@@ -152,8 +153,14 @@ const snapshotTests: readonly ExerciseTest<Role>[] = [
   changedTest(
     "lagging-server",
     "A server misses many calls, needs a snapshot, and must later lead.",
-    { points: 7, processes: 6, runs: 30 },
+    { points: 5, processes: 6, runs: 30 },
     planned(laggingServer),
+  ),
+  changedTest(
+    "slow-disk",
+    "A server with a slow disk gets a snapshot, although it has later entries, or has applied them. Then the leader is cut off.",
+    { points: 2, processes: 6, runs: 24 },
+    planned(lateConfirmations),
   ),
   changedTest(
     "snapshot-restarts",

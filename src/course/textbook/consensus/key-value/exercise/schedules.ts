@@ -1,10 +1,21 @@
 // Planned faults for the runs that random faults rarely make. The properties can't tell which server leads, so each run
 // draws its victim. Times are those of a hand-in with the suggested timeouts.
 import type { NodeId } from "../../../../../model/index.ts";
-import type { Draw, Script } from "../../../../../tools/simulator/index.ts";
+import type { Draw, Fault, Script } from "../../../../../tools/simulator/index.ts";
 import type { Variant } from "../../../exercise.setup.ts";
 import { crash, oneWay, partition } from "../../../timed-example.setup.ts";
-import { appends, bulky, gets, type Mix, mixed, overwriting, puts, scriptOf, workloadOf } from "./workloads.ts";
+import {
+  appends,
+  bulkKey,
+  bulky,
+  gets,
+  type Mix,
+  mixed,
+  overwriting,
+  puts,
+  scriptOf,
+  workloadOf,
+} from "./workloads.ts";
 
 export interface Cast {
   readonly servers: readonly NodeId[];
@@ -18,6 +29,12 @@ export const failover: Schedule = ({ servers, clients }, draw) => ({
   plan: [crash(draw.pick("server", servers), draw.between("crash", 1, 1_200))],
   workload: workloadOf(clients, mixed, 6, 600),
   windowMs: 1_200,
+});
+
+/** Sets the pauses before the first calls of a script. */
+const afterPauses = (pausesMs: readonly number[], script: Script): Script => ({
+  ...script,
+  calls: script.calls.map((call, at) => ({ ...call, afterMs: pausesMs[at] ?? call.afterMs! })),
 });
 
 const cutOffLeader: Schedule = ({ servers, clients: [reader, ...writers] }, draw) => {
@@ -122,5 +139,41 @@ export const laggingServer: Schedule = ({ servers, clients }, draw) => {
         calls: script.calls.map((call, at) => (at >= 20 && at % 2 === 0 ? { ...call, afterMs: 1_300 } : call)),
       })),
     windowMs: lastAt,
+  };
+};
+
+/**
+ * The disks of both followers stall, while one client's retries fill the log. A last call reaches only the second follower.
+ * The first one resumes, so the leader takes a snapshot, and sends it to the second. When that one resumes too, the leader
+ * commits the last call, and is then cut off. The call survives only if the snapshot has not replaced it. In some runs,
+ * the snapshot arrives only after the second follower has applied the call.
+ */
+export const lateConfirmations: Schedule = ({ servers: [leader, first, second], clients }, draw) => {
+  const [electAt, stallAt, cutAt, endAt] = [400, 2_000, 5_800, 6_600];
+  const stall = (node: NodeId, until: number): Fault => ({ kind: "slow-disk", node, at: stallAt, until, factor: 1e6 });
+  const lateSnapshot: readonly Fault[] = [
+    // After short absences, a server may take its snapshots at other indexes than the leader.
+    ...[560, 740, 920, 1_100, 1_280, 1_460].map((at) => oneWay([leader!], [second!], at, at + 110)),
+    { kind: "slow", node: second!, at: cutAt + 35, until: cutAt + 135, factor: 180 },
+    // Otherwise it would start an election, and the snapshot would belong to an old term.
+    { kind: "pause", node: first!, at: cutAt + 60, until: cutAt + 400 },
+    oneWay([leader!], [second!], cutAt + 400, endAt),
+  ];
+  return {
+    plan: [
+      // The leader's timer is overdue when those of the others have just started.
+      { kind: "pause", node: leader!, at: 1, until: electAt },
+      ...[first!, second!].map((server) => crash(server, 1, electAt - 10)),
+      stall(first!, cutAt + 40),
+      stall(second!, cutAt + 130),
+      oneWay([leader!], [first!], cutAt, endAt),
+      ...(draw.chance("late snapshot", 0.7) ? lateSnapshot : [oneWay([leader!], [second!], cutAt + 120, endAt)]),
+    ],
+    workload: (own) => [
+      afterPauses([500], scriptOf(own, clients[0]!, bulky, draw.between("calls", 30, 39), 1)),
+      afterPauses([stallAt + 10], scriptOf(own, clients[1]!, [["append", bulkKey]], 1, 1)),
+      afterPauses([cutAt + 1, 400], scriptOf(own, clients[2]!, appends, 2, 1)),
+    ],
+    windowMs: endAt,
   };
 };

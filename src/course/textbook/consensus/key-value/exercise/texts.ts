@@ -62,8 +62,9 @@ To extend your own Raft, add these to its port as optional: \`index?: number\`,
 last entry, and discard entries with \`log.cutBefore(index)\`. If a follower needs
 an entry that the leader has discarded, the leader sends its snapshot instead.
 The follower ignores a snapshot that covers only entries it has applied.
-Otherwise it stores the snapshot and indicates \`restore\`. It keeps the entries
-after the snapshot only if its own log has the snapshot's last entry.
+Otherwise it stores the snapshot and indicates \`restore\`. If its own log has
+the snapshot's last entry, it must keep the later entries, because it may have
+confirmed them. Otherwise it discards its whole log.
 
 Hints:
 

@@ -20,7 +20,7 @@ export const mixed: Mix = [
   ["get", "y"],
 ];
 
-const bulkKey = "z";
+export const bulkKey = "z";
 export const bulkLength = 1_000;
 const withBulk = (...requests: readonly ("put" | "append")[]): Mix => [
   ...appends,
