@@ -66,7 +66,7 @@ export interface SystemFaults {
   readonly damagedDisks?: number;
   /** For a while, the process can open almost no further file or connection. */
   readonly descriptorLimits?: number;
-  /** The hosts that faults hit. Default: all. */
+  /** The hosts that faults hit. Default: all but the test's own. */
   readonly hosts?: readonly string[];
   /** The longest fault, downtime and clock step. Default: 10,000. */
   readonly durationMsMax?: number;

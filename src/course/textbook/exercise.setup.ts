@@ -71,7 +71,7 @@ export interface Exercise<Role extends string = string> {
   /** Lower case with hyphens. A hand-in names it in `export const exercise = "…"`. */
   readonly name: string;
   readonly title: string;
-  /** The id of the course's lesson that teaches it. */
+  /** The id of the lesson that teaches it: one of the course, or your own. */
   readonly lesson?: string;
   /** Markdown: the problem, the interface, and hints. The model, properties and tests are added from the other fields. */
   readonly task: string;
