@@ -2,7 +2,6 @@
 import { mkdtempSync, readFileSync, realpathSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { runInThisContext } from "node:vm";
-import { build } from "esbuild";
 import { afterAll, describe, expect, it } from "vitest";
 import { closedRealm } from "../../src/course/hand-ins/closed-realm.ts";
 import { compileHandIn } from "../../src/course/hand-ins/compile-hand-in.ts";
@@ -15,6 +14,7 @@ import type { Compiled, Files } from "../../src/studio/exercise/workspace/assign
 import { compile } from "../../src/studio/exercise/workspace/worker/compile.ts";
 import { LanguageService } from "../../src/studio/exercise/workspace/worker/language-service.ts";
 import { prepare, runOnce } from "../../src/tools/simulator/index.ts";
+import { withEsbuild } from "../../src/tools/user-files/esbuild-service.ts";
 import { scratchFolder } from "../e2e/cli/command.ts";
 import { handInFiles, mainFile, solutionFiles, writeFiles } from "./cases.ts";
 
@@ -26,11 +26,9 @@ const raft = findExercise("raft")!;
 const inPage = (exercise: Exercise, files: Files): Promise<Compiled> => {
   const main = files[`${exercise.name}.ts`]!;
   const stated = declaredExercise(main) ? main : `${main}\nexport const exercise = "${exercise.name}";`;
-  return compile(
-    build,
-    { ...exercise, mayImport: suppliedSpecifiers(exercise) },
-    { ...files, [`${exercise.name}.ts`]: stated },
-  );
+  const assignment = { ...exercise, mayImport: suppliedSpecifiers(exercise) };
+  // Otherwise the command line's compiler could stop the idle esbuild amid this build.
+  return withEsbuild(({ build }) => compile(build, assignment, { ...files, [`${exercise.name}.ts`]: stated }));
 };
 
 const accepted = (compiled: Compiled): Extract<Compiled, { kind: "compiled" }> => {
@@ -127,6 +125,11 @@ describe("the page's compiler", () => {
     ['import { typo } from "./raft.ts"; typo();', 'No matching export in "raft.ts" for import "typo"'],
     ["const a = 1; export const f = () => { a = 2; };", 'Cannot assign to "a"'],
     ["export function f() {} function f() {}", '"f" has already been declared'],
+    ["const a = 1; export const f = (b) => { [b, { a }] = b; };", 'Cannot assign to "a"'],
+    ["const a = 1; export const f = (b) => { for (a of b); };", 'Cannot assign to "a"'],
+    ['import { protocol } from "./raft.ts"; export const f = () => protocol++;', 'Cannot assign to import "protocol"'],
+    ["export const f = () => { let a; let a; };", '"a" has already been declared'],
+    ["export const f = () => { break; };", 'Cannot use "break" here'],
     ["await 1;", "Top-level await"],
   ])("refuses, like the command line, and names the line: %s", async (line, reason) => {
     const files = {
