@@ -1,4 +1,5 @@
 // Runs small programs on real Node and in the simulation, and compares their output and how they end.
+// A busy machine pauses Node anywhere, so no program's output may depend on a pause below 500 ms.
 import { execFile } from "node:child_process";
 import { readdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

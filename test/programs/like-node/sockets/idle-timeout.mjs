@@ -3,8 +3,8 @@ import { pair } from "./parts/pair.mjs";
 
 const [client, peer] = await pair();
 let beats = 0;
-const beat = setInterval(() => (++beats < 8 ? peer.write(".") : clearInterval(beat)), 40);
-await once(client.setTimeout(200).resume(), "timeout");
+const beat = setInterval(() => (++beats < 8 ? peer.write(".") : clearInterval(beat)), 100);
+await once(client.setTimeout(600).resume(), "timeout");
 console.log(beats, client.timeout, client.destroyed);
 for (const bad of [-1, "5", Number.NaN])
   try {

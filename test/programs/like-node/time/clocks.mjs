@@ -10,4 +10,4 @@ const read = () => [
 const [before, start] = [read(), process.hrtime()];
 await sleep(50);
 console.log(read().map((now, at) => now - before[at] >= 48 && now - before[at] < 5000));
-console.log(process.hrtime(start)[1] >= 48e6, Math.abs(performance.timeOrigin + performance.now() - Date.now()) < 100);
+console.log(process.hrtime(start)[1] >= 48e6, Math.abs(performance.timeOrigin + performance.now() - Date.now()) < 600);

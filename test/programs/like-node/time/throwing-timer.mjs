@@ -2,7 +2,9 @@ process.on("uncaughtException", (error, origin) => console.log(error.message, or
 const fail = (message) => {
   throw new Error(message);
 };
-setImmediate(fail, "immediate");
-setTimeout(fail, 30, "timeout");
-setTimeout(console.log, 60, "goes on");
+setImmediate(() => {
+  setTimeout(fail, 1, "timeout");
+  setTimeout(console.log, 2, "goes on");
+  fail("immediate");
+});
 process.nextTick(fail, "tick");
