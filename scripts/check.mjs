@@ -1,4 +1,4 @@
-// `npm run check`: every gate, without the tests.
+// `npm run check`: the gates without the tests, except the one for C, which needs clang.
 import { refuse } from "./build/setup.mjs";
 import { runStages } from "./test/stages.mjs";
 

@@ -23,6 +23,9 @@ const eventsPerRunMax = 8_000;
 /** A step of a large system costs more, and twice the steps shorten its counterexample only by a few events. */
 const shrinkStepsFor = (processes: number): number => (processes > 5 ? 200_000 : 500_000);
 
+/** Further runs may give a violation that shrinks better. The runs of a test that needs no other are all simple. */
+const runsAfterFailure = ({ explains, isStrict }: Trial): number => (explains && !isStrict ? 50 : 0);
+
 /** Consecutive first seeds would share all runs but one, so `--seed` is scattered beyond the seeds of the default. */
 const firstSeedOf = (seed: number): number => (seed === seedDefault ? seed : (1 << 24) + (hashWord(0, seed) >>> 2));
 
@@ -45,7 +48,11 @@ export const runTask = (trial: Trial): RunTask => ({
   seed: firstSeedOf(trial.examiner.seed),
   runs: runsOf(trial.test),
   shrinkSteps: shrinkStepsFor(trial.test.processes),
-  grading: { explains: trial.explains, eventsMax: eventsPerRunMax * Math.max(runsOf(trial.test), 100) },
+  grading: {
+    explains: trial.explains,
+    runsAfter: runsAfterFailure(trial),
+    eventsMax: eventsPerRunMax * Math.max(runsOf(trial.test), 100),
+  },
   exhaustive: false,
 });
 

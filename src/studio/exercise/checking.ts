@@ -38,16 +38,16 @@ export class Checking {
   }
 
   /** Runs the first test alone, and then the others side by side. `onFailure` gets the simplest failed test, once. */
-  async run(onFailure: (result: TestResult) => void): Promise<void> {
+  async run(onFailure: (result: TestResult) => Promise<void>): Promise<void> {
     const [first, ...others] = this.exercise.tests;
-    let wasTold = false;
+    let told: Promise<void> | undefined;
     const tell = (): void => {
       const simplest = this.grades.value.find(({ result }) => result?.outcome !== "holds")?.result;
-      if (wasTold || simplest?.outcome !== "violated") return;
-      wasTold = true;
-      onFailure(simplest);
+      if (simplest?.outcome === "violated") told ??= onFailure(simplest);
     };
     await this.#judge([first!], this.store.simulator, 1, tell);
+    // On few cores, the start of further workers would delay the first picture.
+    await told;
     const waiting = this.#results.value.some(isStuck) ? [].values() : others.values();
     const workers = Math.min(workersMax, navigator.hardwareConcurrency);
     if (this.state.value === "running")

@@ -55,10 +55,10 @@ export class ExerciseStore {
       const subject = new Checking(this.exercise, this.seed.value, simulator);
       this.checking.value = { subject, ...version, close: () => subject.close() };
       this.tab.value = "Tests";
-      void subject.run((failed) => {
+      void subject.run(async (failed) => {
         if (this.tab.value !== "Tests" || failed.property === undefined) return;
         this.tab.value = "Counterexample";
-        void subject.open(failed);
+        await subject.open(failed);
       });
     });
   }

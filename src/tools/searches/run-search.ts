@@ -128,11 +128,8 @@ const untilFound = ({ violates }: KnownBug): RandomSearchOptions => ({
   until: { isWanted: (property) => violates.includes(property), runsAfter: runsAfterFound },
 });
 
-/** Further runs may give a violation that shrinks better. */
-const runsAfterFailure = 50;
-
-const gradingOptions = ({ explains, eventsMax }: NonNullable<RunTask["grading"]>): RandomSearchOptions => ({
-  until: { isWanted: () => true, runsAfter: explains ? runsAfterFailure : 0, eventsMax },
+const gradingOptions = ({ explains, runsAfter, eventsMax }: NonNullable<RunTask["grading"]>): RandomSearchOptions => ({
+  until: { isWanted: () => true, runsAfter, eventsMax },
   ...(!explains && { shrinkRunsMax: 0, stopAtViolation: true }),
 });
 

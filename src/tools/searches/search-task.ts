@@ -39,10 +39,10 @@ export interface RunTask extends Common {
   /** A backstop for shrinking, in case steps are very slow. Default: `shrinkSecondsDefault`. */
   readonly shrinkSeconds?: number | undefined;
   /**
-   * For a test of an exercise. The search ends soon after any violation, at the first run that reaches the event limit,
-   * or once all runs together have `eventsMax` events. Unless it `explains`, it neither shrinks nor draws.
+   * For a test of an exercise. The search ends `runsAfter` runs after any violation, at the first run that reaches the
+   * event limit, or once all runs together have `eventsMax` events. Unless it `explains`, it neither shrinks nor draws.
    */
-  readonly grading?: { readonly explains: boolean; readonly eventsMax: number };
+  readonly grading?: { readonly explains: boolean; readonly runsAfter: number; readonly eventsMax: number };
   readonly exhaustive: boolean;
   readonly drawing: Drawing;
   readonly trace: boolean;

@@ -1,6 +1,7 @@
 import { autocompletion, type CompletionContext, type CompletionResult } from "@codemirror/autocomplete";
+import { undoDepth } from "@codemirror/commands";
 import { type Diagnostic, linter } from "@codemirror/lint";
-import type { Extension } from "@codemirror/state";
+import type { EditorState, Extension } from "@codemirror/state";
 import { hoverTooltip, type Tooltip } from "@codemirror/view";
 import { type Signal, signal } from "@preact/signals";
 import { fetchFile } from "../../course/course-index.ts";
@@ -33,35 +34,38 @@ const icons: { readonly [kind: string]: string } = {
   string: "text",
 };
 
+/** The worker's start takes seconds of a core. Unless the student needs it sooner, the compiler and a first check go first. */
+const idleStartMs = 5_000;
+
 /** Completion, type errors and docstrings in the editor. The worker starts when the editor first needs it. */
 export class LanguageSupport {
   /** A sentence if the language service has failed, and otherwise empty. */
   readonly notice: Signal<string> = signal("");
   readonly #mayImport: readonly string[];
-  readonly #compiled: Promise<unknown>;
   #worker: WorkerClient<LanguageCalls> | undefined;
   #configured: Promise<void> | undefined;
+  #isClosed = false;
 
-  /** The worker starts after `compiled`, so that on few cores it doesn't delay the first check. */
-  constructor(mayImport: readonly string[], compiled: Promise<unknown>) {
-    this.#compiled = compiled;
+  constructor(mayImport: readonly string[]) {
     this.#mayImport = mayImport;
   }
 
   /** The extensions for one file. `source` returns its current text and that of the other files. */
   extensions(source: () => Source): Extension {
     return [
-      linter(() => this.#problems(source()), { delay: 500 }),
+      linter(({ state }) => this.#problems(state, source()), { delay: 500 }),
       autocompletion({ override: [(context) => this.#complete(source(), context)] }),
       hoverTooltip((_view, at) => this.#hover(source(), at), { hideOnChange: true }),
     ];
   }
 
   close(): void {
+    this.#isClosed = true;
     this.#worker?.close();
   }
 
-  async #problems(source: Source): Promise<readonly Diagnostic[]> {
+  async #problems(state: EditorState, source: Source): Promise<readonly Diagnostic[]> {
+    if (this.#worker === undefined && undoDepth(state) === 0) await new Promise((go) => setTimeout(go, idleStartMs));
     return ((await this.#call("problems", source)) ?? []).map((problem) => ({ ...problem, severity: "error" }));
   }
 
@@ -94,7 +98,7 @@ export class LanguageSupport {
     name: Name,
     ...args: Parameters<LanguageCalls[Name]>
   ): Promise<ReturnType<LanguageCalls[Name]> | null> {
-    await this.#compiled;
+    if (this.#isClosed) return null;
     this.#worker ??= new WorkerClient("language-worker.js");
     this.#configured ??= this.#configure(this.#worker);
     await this.#configured;

@@ -35,7 +35,8 @@ export class Workspace {
     const files = new FileSet(this.#assignment, this.work);
     this.files = files;
     // The first compilation in a worker takes ten times as long as later ones.
-    this.language = new LanguageSupport(mayImport, this.compile());
+    void this.compile();
+    this.language = new LanguageSupport(mayImport);
     this.editor = new Editor(
       (file) => this.language.extensions(() => ({ files: files.texts.peek(), file })),
       (file, text) => this.work.write(file, text),
