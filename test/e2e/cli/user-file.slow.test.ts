@@ -332,7 +332,9 @@ const list: Module<{
   });
 
   it("a file may load for longer than --step-seconds", async () => {
-    const wait = "for (const end = process.cpuUsage().user + 1_100_000; process.cpuUsage().user < end; );";
+    // The limit counts system time too, and this loop spends most of its time there.
+    const wait = `const usedMicros = () => { const { user, system } = process.cpuUsage(); return user + system; };
+      for (const end = usedMicros() + 1_500_000; usedMicros() < end; );`;
     expect(await run(save(source("", wait)), "--step-seconds", "1")).toMatchObject({ status: 0, stderr: "" });
   });
 
