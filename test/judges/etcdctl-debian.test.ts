@@ -2,7 +2,7 @@ import { judgeEtcdctl } from "./etcdctl/judge-etcdctl.ts";
 import { debianEtcdctl } from "./programs.ts";
 
 await judgeEtcdctl(await debianEtcdctl(), {
-  // This file is part of `.ci/run`, which has neither the minute nor the idle machine that the verdict needs.
+  // This file is part of `.ci/run`, which can't spare the minute that the command takes.
   async "check perf"(etcdctl) {
     await using load = etcdctl.start("check perf");
     const written = async () =>
