@@ -64,6 +64,10 @@ const leftoversOf = (machine: NodeMachine): readonly string[] | undefined => {
     .filter((name) => !needed.includes(name));
 };
 
+/** When the replica next checks its quorum; undefined unless it leads. */
+const nextCheckOf = (machine: NodeMachine): number | undefined =>
+  [...machine.at("replica.log")!.timers.values()].find(({ name, armed }) => name === "quorum" && armed)?.due;
+
 const runs = runsOf(25, 1_000);
 
 describe.each([
@@ -90,20 +94,24 @@ describe.each([
   it("removes the files that neither its state nor its snapshot needs", () => {
     let [longest, inspected] = [0, 0];
     for (const seed of fixedAndFreshSeeds(runs / 4)) {
-      // For each leftover, the steps that its replica has taken since.
+      // For each leftover, the steps that its replica has taken since. The files of a transfer that has ended wait for
+      // the leader's next check of its quorum, so the steps before that check don't count.
       const ages = new Map<string, number>();
+      const firstChecks = new Map<string, number | undefined>();
       const afterStep = (_event: number, node: number, machine: unknown): void => {
         const leftovers = node < 3 ? leftoversOf(machine as NodeMachine) : undefined;
         if (leftovers !== undefined) inspected++;
         for (const name of leftovers ?? []) {
-          ages.set(`${node} ${name}`, (ages.get(`${node} ${name}`) ?? 0) + 1);
+          const [key, check] = [`${node} ${name}`, nextCheckOf(machine as NodeMachine)];
+          if (!firstChecks.has(key)) firstChecks.set(key, check);
+          if (check === undefined || check !== firstChecks.get(key)) ages.set(key, (ages.get(key) ?? 0) + 1);
         }
       };
       runOnce(prepared, searchedSource(seed), { afterStep });
       longest = Math.max(longest, ...ages.values());
     }
     expect(inspected).toBeGreaterThan(1_000);
-    // The files of a transfer that has ended wait for the leader's next check of its quorum.
-    expect(longest).toBeLessThan(100);
+    // A file is removed in a later step, once the writes before it are durable.
+    expect(longest).toBeLessThan(20);
   });
 });
