@@ -237,6 +237,7 @@ export const tools = {
       ...tests(
         "src/tools/checkers/linearizability/zones.slow.test.ts",
         "the zone algorithm agrees",
+        "a counterexample shows where its values come from",
         "the checker falls back",
       ),
     ],

@@ -17,8 +17,8 @@ import type { ZoneVerdict } from "./zones.ts";
  * called the misfit, and a candidate counterexample is called a core.
  *
  * The first core holds all operations invoked before the misfit returned. If the zone algorithm (zones.ts) named
- * conflicting operations, only those are kept. Otherwise a long prefix of the history is replaced by the few states
- * that it can lead to. Delta debugging (failing-core.ts) then shrinks what is left.
+ * conflicting operations, only those are kept, with the writes that they rely on. Otherwise a long prefix of the history
+ * is replaced by the few states that it can lead to. Delta debugging (failing-core.ts) then shrinks what is left.
  */
 
 /** A small counterexample that shows why a history is not linearizable. */
@@ -148,11 +148,21 @@ class CulpritShrinker<State, Input, Output> {
     return this.#report(whole, false, { start: whole.starts[0]!, order, state }, whole);
   }
 
+  /** Without their sources, the suspects have no legal order to show, and cannot be shrunk. */
+  #reportSuspects({ starts }: Core, suspects: readonly number[]): Culprit<State, Input, Output> {
+    const core = { starts, required: suspects, optional: [] };
+    const culprit = this.#report(core, false, { start: starts[0]!, order: [], state: starts[0]! }, core);
+    const subject = `${describeOperation(this.#violation.specification, culprit.misfit)} of process ${culprit.misfit.process}`;
+    return { ...culprit, sentence: `${subject} fits into no order of these operations, whatever the others did` };
+  }
+
   #shrink(whole: Core): Culprit<State, Input, Output> {
     const suspectsOnly = this.#suspectsOnly(whole);
-    const { appends } = this.#violation;
+    const { appends, suspects } = this.#violation;
     const isLong = whole.required.length > (appends === undefined ? uncutMax : appendsUncutMax);
-    const suffix = suspectsOnly === undefined && isLong ? this.#withoutPrefix(whole) : whole;
+    const needsCut = suspectsOnly === undefined && isLong;
+    const suffix = needsCut ? this.#withoutPrefix(whole) : whole;
+    if (needsCut && suffix === whole && suspects !== undefined) return this.#reportSuspects(whole, suspects);
     if (suffix === whole) this.#appends = appends;
     const { core, minimal } = shrinkCore(suspectsOnly ?? suffix, {
       kept: new Set([this.#misfit]),
@@ -185,13 +195,15 @@ class CulpritShrinker<State, Input, Output> {
   }
 
   /**
-   * Keeps only the operations that the zone algorithm reported as conflicting. Returns `undefined` if there are none,
-   * or if they are not shown to fail on their own.
+   * Keeps only the operations that the zone algorithm reported as conflicting, and their sources. Returns `undefined` if
+   * there are none, if they have too many sources, or if they are not shown to fail on their own.
    */
   #suspectsOnly({ starts, required, optional }: Core): Core | undefined {
-    if (this.#violation.suspects === undefined) return undefined;
-    const suspects = new Set(this.#violation.suspects);
-    const isSuspect = (member: number): boolean => suspects.has(member);
+    const { order, specification, suspects } = this.#violation;
+    if (suspects === undefined) return undefined;
+    const kept = RegisterPart.of(order, specification, [...required, ...optional])?.withSources(suspects, uncutMax);
+    if (kept === undefined) return undefined;
+    const isSuspect = (member: number): boolean => kept.has(member);
     const core = { starts, required: required.filter(isSuspect), optional: optional.filter(isSuspect) };
     return this.#fails(core) === true ? core : undefined;
   }

@@ -1,6 +1,7 @@
 import { type EndpointOrder, never } from "../endpoint-order.ts";
 import type { RegisterAccess } from "../specifications/register-view.ts";
 import type { Specification } from "../specifications/specification.ts";
+import { Interner } from "./transitions.ts";
 import { decideByZones, type ZoneVerdict } from "./zones.ts";
 
 /**
@@ -129,6 +130,34 @@ export class RegisterPart<Input, Output> {
     const misfit = byReturn.find((member) => returned[member] === high)!;
     const order = before.kind === "holds" ? before.order : [];
     return { misfit, isFirst, order, suspects: [...new Set([...found, misfit])] };
+  }
+
+  /**
+   * Adds the sources of each compare-and-set, which are the writes of the value that it expects, and then theirs. Without
+   * them it could never succeed, and a counterexample would blame a correct read of its value. Returns `undefined` if
+   * there are more than `sourcesMax`.
+   */
+  withSources(suspects: readonly number[], sourcesMax: number): ReadonlySet<number> | undefined {
+    const all = new Set(suspects);
+    if (!this.#accesses.some(({ kind }) => kind === "update")) return all;
+    const values = new Interner<unknown>();
+    const writersOf: number[][] = [];
+    const expectedBy = new Map<number, number>();
+    for (const [at, member] of this.#members.entries()) {
+      const access = this.#accesses[at]!;
+      if (access.kind !== "write" && access.kind !== "update") continue;
+      const value = values.idOf(access.value);
+      writersOf[value] ??= [];
+      writersOf[value].push(member);
+      if (access.kind === "update") expectedBy.set(member, values.idOf(access.expected));
+    }
+    for (const member of all) {
+      const expected = expectedBy.get(member);
+      if (expected === undefined) continue;
+      for (const writer of writersOf[expected]?.splice(0) ?? []) all.add(writer);
+      if (all.size > suspects.length + sourcesMax) return undefined;
+    }
+    return all;
   }
 
   #suspectsAt(endRank: number): readonly number[] {

@@ -140,6 +140,12 @@ class VersionResolver {
   }
 }
 
+/** What a read reveals: the appends that followed the version `start`, in their order. */
+interface Sequence {
+  readonly start: number;
+  readonly versions: readonly number[];
+}
+
 /** Records the predecessor of each version, and the read that revealed it. */
 class Predecessors {
   /** For each version, its predecessor; -1 while unknown. */
@@ -149,9 +155,9 @@ class Predecessors {
    * of versions that it revealed.
    */
   readonly #readerOf: number[] = [];
-  readonly #sequences = new Map<number, readonly number[]>();
+  readonly #sequences = new Map<number, Sequence>();
   #reader = -1;
-  #contradicted: readonly [version: number, versions: readonly number[]] | undefined;
+  #contradicted: readonly [version: number, sequence: Sequence] | undefined;
 
   /** Sets the read operation that later `record` calls take their versions from. */
   setReader(reader: number): void {
@@ -161,17 +167,18 @@ class Predecessors {
 
   /** Records that `versions` followed `start` in this order. Returns false if an earlier read contradicts that. */
   record(versions: readonly number[], start: number): boolean {
+    const sequence = { start, versions };
     let before = start;
     for (const version of versions) {
       const known = this.predecessor[version]!;
       if (known >= 0 && known !== before) {
-        this.#contradicted = [version, versions];
+        this.#contradicted = [version, sequence];
         return false;
       }
       if (known < 0) {
         this.predecessor[version] = before;
         this.#readerOf[version] = this.#reader;
-        this.#sequences.set(this.#reader, versions);
+        this.#sequences.set(this.#reader, sequence);
       }
       before = version;
     }
@@ -184,11 +191,10 @@ class Predecessors {
    */
   contradicting(writers: readonly number[]): readonly number[] {
     if (this.#contradicted === undefined) return [];
-    const [version, versions] = this.#contradicted;
+    const [version, sequence] = this.#contradicted;
     const other = this.#readerOf[version]!;
-    const writes = [...versions, ...(this.#sequences.get(other) ?? [])].map((write) => writers[write]!);
-    const start = this.predecessor[(this.#sequences.get(other) ?? versions)[0]!]!;
-    return [other, ...writes, ...(start > 0 ? [writers[start]!] : [])];
+    const seen = [sequence, this.#sequences.get(other)!].flatMap(({ start, versions }) => [start, ...versions]);
+    return [other, ...seen.filter((one) => one !== initialVersion).map((one) => writers[one]!)];
   }
 }
 
@@ -264,7 +270,7 @@ class StringParser implements AppendParser {
   }
 
   /** The only parse of a string; `noVersion` if there is none, `undefined` if there are several. */
-  #parse(text: string): { readonly start: number; readonly versions: readonly number[] } | -1 | undefined {
+  #parse(text: string): Sequence | -1 | undefined {
     const starts = new Map<number, number>();
     const pieces = new Map<number, readonly number[]>();
     this.#explore(text, starts, pieces);

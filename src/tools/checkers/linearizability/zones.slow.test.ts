@@ -11,6 +11,7 @@ import { hasLegalOrder, inRealTime, isLegalOrder } from "../test-support/brute-f
 import { smallSizes, verdictByPermutations } from "../test-support/permutation-comparison.ts";
 import { type HistoryShape, randomHistory } from "../test-support/random-histories.ts";
 import { checkLinearizability } from "./linearizability.ts";
+import type { Culprit } from "./linearizability-culprit.ts";
 
 type Draw = (bound: number) => number;
 
@@ -41,12 +42,11 @@ const compare = <S, I, O>(
     }
     if (byZones.verdict === "holds")
       assertSame(isLegalOrder(byZones.witness, specification, specification.init(), inRealTime), true, context);
-    if (byZones.verdict === "violated")
-      assertSame(fails(byZones.culprit.operations, byZones.culprit.misfit.returnedAt!, specification), true, context);
+    if (byZones.verdict === "violated") assertSame(explains(byZones.culprit, history, specification), true, context);
     if (result.verdict !== "violated") continue;
     const { operations, misfit, longestPrefix } = result.culprit;
     assertSame(operations.includes(misfit), true, context);
-    assertSame(fails(operations, misfit.returnedAt!, specification), true, context);
+    assertSame(explains(result.culprit, history, specification), true, context);
     for (const operation of history)
       if (operation.returnedAt !== undefined && operation.returnedAt < misfit.returnedAt!)
         assertSame(longestPrefix.includes(operation), true, context);
@@ -66,6 +66,19 @@ const fails = <S, I, O>(operations: History<I, O>, end: number, specification: S
     specification,
     inRealTime,
   );
+
+/** A correct read looks wrong without its write, so a counterexample must also fail with the writes that it leaves out. */
+const explains = <S, I, O>(
+  { operations, misfit }: Culprit<S, I, O>,
+  history: History<I, O>,
+  specification: Specification<S, I, O>,
+): boolean => {
+  const leftOut = history
+    .filter((one) => !operations.includes(one) && one.invokedAt < misfit.returnedAt!)
+    .filter(({ input, output }) => specification.readOnly?.(input, output) !== true)
+    .map(({ process, input, invokedAt }) => ({ process, input, invokedAt }));
+  return fails([...operations, ...leftOut], misfit.returnedAt!, specification);
+};
 
 describe("the zone algorithm agrees with brute force on unique values", () => {
   const any = (draw: Draw) => draw(4);
@@ -141,6 +154,45 @@ describe("the zone algorithm agrees with brute force on unique values", () => {
   });
 });
 
+describe("a counterexample shows where its values come from", () => {
+  /** The indices of the calls that are shown, if one process makes these calls one after another. */
+  const shown = (
+    specification: object,
+    calls: readonly (readonly [input: object, output?: unknown])[],
+    stepsMax = 1e6,
+  ) => {
+    const history = calls.map(([input, output], at) => ({
+      process: 0,
+      input,
+      output,
+      invokedAt: at,
+      returnedAt: at + 0.5,
+    }));
+    const result = checkLinearizability(history as never, specification as never, { stepsMax });
+    return result.verdict === "violated" && result.culprit.operations.map(({ invokedAt }) => invokedAt);
+  };
+  const write = (value: number) => [{ kind: "write", value }] as const;
+  const increment = (expected: number) => [{ kind: "cas", expected, value: expected + 1 }, true] as const;
+  const read = (value: number) => [{ kind: "read" }, value] as const;
+
+  it.each([0, 3])("for a stale read after two compare-and-sets, on a register that begins with %i", (initial) => {
+    expect(shown(casRegister(initial), [write(1), increment(1), increment(2), read(2)])).toEqual([0, 1, 2, 3]);
+  });
+
+  it("but cuts off a long chain of compare-and-sets", () => {
+    const chain = Array.from({ length: 1_000 }, (_, at) => increment(at));
+    expect(shown(casRegister(0), [...chain, read(999)])).toEqual([1_000]);
+  });
+
+  it("for two reads that disagree about the put before an append", () => {
+    const put = (value: string) => [{ kind: "put", key: "x", value }] as const;
+    const get = (value: string) => [{ kind: "get", key: "x" }, value] as const;
+    const calls = [put("a"), put("b"), [{ kind: "append", key: "x", suffix: "c" }] as const, get("bc"), get("ac")];
+    // A limit of one step leaves the history to the zone algorithm.
+    expect(shown(keyValue(""), calls, 1)).toEqual([0, 1, 4]);
+  });
+});
+
 describe("the checker falls back to a search", () => {
   const at = (process: number, input: object, invokedAt: number, returnedAt: number, output?: unknown) => ({
     ...{ process, input, invokedAt, returnedAt },
@@ -209,6 +261,18 @@ describe("with repeated values and many concurrent clients", () => {
       stepsMax: 1_000_000,
     });
     expect(result).toMatchObject({ verdict: "violated", culprit: { operations: [{ output: 7 }], minimal: true } });
+  });
+
+  it("shows only the conflict, if a stale read's value comes from a compare-and-set with many sources", () => {
+    const input = { kind: "cas", expected: 1, value: 7 } as const;
+    const update = { process: 98, input, output: true, invokedAt: 320, returnedAt: 360 };
+    const history = [...concurrentWrites(12), update, read(7, 1_095)];
+    expect(checkLinearizability(history, casRegister(0), { stepsMax: 10_000 })).toMatchObject({
+      culprit: {
+        operations: [update, { input: { kind: "write" } }, { output: 7 }],
+        sentence: "read → 7 of process 99 fits into no order of these operations, whatever the others did",
+      },
+    });
   });
 
   it("finds a read of a value that was overwritten before the read began", () => {

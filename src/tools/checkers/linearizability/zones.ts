@@ -87,8 +87,8 @@ class Zones {
       const order = this.#insertFailed(placed);
       return order === undefined ? undecided : { kind: "holds", order };
     } catch (thrown) {
-      if (thrown instanceof Contradiction) return { kind: "violated", suspects: this.#withDependents(thrown.suspects) };
-      throw thrown;
+      if (!(thrown instanceof Contradiction)) throw thrown;
+      return { kind: "violated", suspects: this.#withWritesSeen(this.#withDependents(thrown.suspects)) };
     }
   }
 
@@ -122,7 +122,20 @@ class Zones {
   #withDependents(suspects: readonly number[]): readonly number[] {
     const all = new Set<number>();
     for (const suspect of suspects) {
-      for (let at = suspect; !all.has(at); at = this.#neededBy[at]!) all.add(at);
+      for (let at = suspect; at !== notNeeded && !all.has(at); at = this.#neededBy[at]!) all.add(at);
+    }
+    return [...all];
+  }
+
+  /** Adds the write and the appends that built each value that was read. Without them, a correct read looks wrong. */
+  #withWritesSeen(suspects: readonly number[]): readonly number[] {
+    const { versionOf, writers, predecessor } = this.#versions;
+    const all = new Set(suspects);
+    for (const at of all) {
+      const version = versionOf[at]!;
+      const { kind } = this.#operations.accesses[at]!;
+      const seen = kind === "read" ? version : kind === "append" ? predecessor[version]! : noVersion;
+      if (seen > initialVersion) all.add(writers[seen]!);
     }
     return [...all];
   }
