@@ -144,15 +144,18 @@ class CulpritShrinker<State, Input, Output> {
   }
 
   #reportUnshrunk(whole: Core): Culprit<State, Input, Output> {
-    const { order, state } = this.#violation.longest;
+    const { longest, suspects } = this.#violation;
+    const { order, state } = longest;
+    // The zone algorithm may have found no order although there is one, so an empty order says nothing.
+    if (order.length === 0 && suspects !== undefined) return this.#reportSuspects(whole, suspects);
     return this.#report(whole, false, { start: whole.starts[0]!, order, state }, whole);
   }
 
-  /** Without their sources, the suspects have no legal order to show, and cannot be shrunk. */
+  /** Shows only the suspects, unshrunk and without a legal order. */
   #reportSuspects({ starts }: Core, suspects: readonly number[]): Culprit<State, Input, Output> {
     const core = { starts, required: suspects, optional: [] };
     const culprit = this.#report(core, false, { start: starts[0]!, order: [], state: starts[0]! }, core);
-    const subject = `${describeOperation(this.#violation.specification, culprit.misfit)} of process ${culprit.misfit.process}`;
+    const subject = subjectOf(this.#violation.specification, culprit.misfit);
     return { ...culprit, sentence: `${subject} fits into no order of these operations, whatever the others did` };
   }
 
@@ -407,12 +410,17 @@ const wrongFieldsText = <State, Input, Output>(
   return `the answer to ${called(misfit)} of process ${misfit.process} fits into no order: ${difference}. At best, the ${specification.name} executes it ${when}`;
 };
 
+const subjectOf = <State, Input, Output>(
+  specification: Specification<State, Input, Output>,
+  misfit: Operation<Input, Output>,
+): string => `${describeOperation(specification, misfit)} of process ${misfit.process}`;
+
 const sentenceOf = <State, Input, Output>(
   specification: Specification<State, Input, Output>,
   { operations, before, misfit, best }: Omit<Culprit<State, Input, Output>, "sentence">,
 ): string => {
   const named = (operation: Operation<Input, Output>): string => describeOperation(specification, operation);
-  const subject = `${named(misfit)} of process ${misfit.process}`;
+  const subject = subjectOf(specification, misfit);
   if (best.order.length === 0) {
     const states = before.map((state) => describe(state)).join(" or ");
     return `${subject} is impossible: at the start of this counterexample the ${specification.name} holds ${states}, and no operation that was called before it returned explains it`;

@@ -275,6 +275,14 @@ describe("with repeated values and many concurrent clients", () => {
     });
   });
 
+  it("does not call a stale read unexplained if the memory runs out before it has found any order", () => {
+    const write = { process: 98, input: { kind: "write", value: 7 } as const, invokedAt: 100, returnedAt: 101 };
+    const history = [...concurrentWrites(1).slice(0, 9), write, read(1, 200)];
+    expect(checkLinearizability(history, register(0), { bytesMax: 1_000 })).toMatchObject({
+      culprit: { sentence: "read → 1 of process 99 fits into no order of these operations, whatever the others did" },
+    });
+  });
+
   it("finds a read of a value that was overwritten before the read began", () => {
     const twice = [3, 5].map((at) => ({
       process: 98,

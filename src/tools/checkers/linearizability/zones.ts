@@ -164,10 +164,7 @@ class Zones {
       }
     }
     if (forked.length === 0) return;
-    const evidence = forked.flatMap((version) => [
-      ...this.#evidenceFor(this.#withAppendBases([version])),
-      ...this.#revealingRead(version),
-    ]);
+    const evidence = forked.flatMap((version) => [...this.#evidenceFor([version]), ...this.#revealingRead(version)]);
     throw new Contradiction([
       ...evidence,
       ...(predecessor[forked[0]!]! > 0 ? [writers[predecessor[forked[0]!]!]!] : []),
@@ -235,21 +232,9 @@ class Zones {
       );
       const within = touched.filter((at) => at >= 0);
       const span = versions.slice(Math.min(...within), Math.max(...within) + 1);
-      for (const at of this.#evidenceFor(this.#withAppendBases(span))) evidence.add(at);
+      for (const at of this.#evidenceFor(span)) evidence.add(at);
     }
     throw new Contradiction([...evidence]);
-  }
-
-  /** If the first version was created by an append, prepends the earlier versions that its value was built from. */
-  #withAppendBases(versions: readonly number[]): readonly number[] {
-    const { writers, predecessor } = this.#versions;
-    const before: number[] = [];
-    for (let version = versions[0]!; version > 0; version = predecessor[version]!) {
-      const isAppend = this.#operations.accesses[writers[version]!]!.kind === "append";
-      if (!isAppend || predecessor[version]! < 0) break;
-      before.unshift(predecessor[version]!);
-    }
-    return [...before, ...versions];
   }
 
   /** The operations that prove that these versions are consecutive. */
