@@ -107,6 +107,42 @@ it("on a full disk the log writes many times its reserve, although every freed b
   expect(files.bytesIn()).toBeGreaterThan(bytes - 2 * segmentBytes);
 });
 
+it("the room in the reserve leaves out a batch that is longer than its segment, while that batch is written", async () => {
+  const files = new Volume();
+  const { space, set } = await nodeOn(files);
+  files.fill();
+  const roomBytes = space.reserveBytes;
+  const meanwhile: number[] = [];
+  const open = files.open.bind(files);
+  // The spare files are opened when the write has failed, before they lend anything.
+  files.open = (path) => {
+    meanwhile.push(space.reserveBytes);
+    return open(path);
+  };
+  await set("x".repeat(300_000));
+  expect(meanwhile[0]).toBeLessThan(roomBytes - 300_000 + space.marginBytes);
+  expect(space.reserveBytes).toBeGreaterThan(roomBytes - 300_000 - 128 * 1024);
+});
+
+it("a write that needs the space of two spare files takes only the rest from the second", async () => {
+  const files = new Volume();
+  const resize = (path: string, length: number): void => {
+    const content = files.contents.get(path)!;
+    content.bytes = Uint8Array.from({ length }, (_, at) => content.bytes[at] ?? 0);
+  };
+  const moveSpace = (from: string, length: number, to: string, toLength: number): void => {
+    resize(to, Math.min(toLength, files.bytesIn(to) + files.bytesIn(from) - length));
+    resize(from, length);
+  };
+  const { space, set } = await nodeOn(Object.assign(files, { moveSpace }));
+  files.fill();
+  files.isContested = true;
+  const { bytes } = space.size;
+  await set("x".repeat(segmentBytes + 140_000));
+  expect(bytes - space.size.bytes).toBeGreaterThan(140_000);
+  expect(bytes - space.size.bytes).toBeLessThan(150_000);
+});
+
 it("after a start on a full disk, the log stays in a long segment that holds all that is left of the reserve", async () => {
   const files = new Volume();
   const before = await nodeOn(files);

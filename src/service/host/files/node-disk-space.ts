@@ -4,7 +4,7 @@ import { DiskFullError } from "../errors.ts";
 import { DiskUsage } from "./disk-usage.ts";
 import type { Files } from "./files.ts";
 import { storageError } from "./node-files.ts";
-import { ReserveFiles, type Shortage } from "./reserve-files.ts";
+import { blockBytes, ReserveFiles, type Shortage, wantedFor } from "./reserve-files.ts";
 
 const checkMs = 1_000;
 /** The part of the reserve that does not depend on the data. Small volumes and small segments get less. */
@@ -21,10 +21,6 @@ const ampleFactor = 32;
  * them again from the log, so their space is needed again soon.
  */
 const startChecks = 5;
-const blockBytes = 4_096;
-
-/** The space to free for a write: its bytes in whole blocks, plus one block for a directory entry or an index block. */
-const wantedFor = ({ bytes }: Shortage): number => blockBytes * (Math.ceil(bytes / blockBytes) + 1);
 
 /** What `NodeDiskSpace` needs to know about the log's disk space, and can ask the log to do. */
 export interface LogSpace {
@@ -196,7 +192,7 @@ export class NodeDiskSpace implements DiskSpace {
 
   /** Frees space for a write of the log, for which every output waits. Resolves with false if there is none. */
   async lendToLog(shortage: Shortage): Promise<boolean> {
-    const wanted = wantedFor(shortage);
+    const wanted = wantedFor(shortage.bytes);
     if (await this.#reserve.lend(wanted, shortage)) return true;
     // The spare files are empty. If the batch is waiting for another file, such as the list of features, give up some
     // of the log's preallocated space: the log can't use it until that file is written.
@@ -211,7 +207,7 @@ export class NodeDiskSpace implements DiskSpace {
    * nothing until it is complete.
    */
   async lendToFiles(shortage: Shortage, isUrgent: boolean): Promise<boolean> {
-    const wanted = wantedFor(shortage);
+    const wanted = wantedFor(shortage.bytes);
     if (this.#compactionBytes > 0 && this.reserveBytes < wanted) return false;
     const excess = this.#reserve.bytes - (isUrgent ? 2 * this.floorBytes : this.#targetBytes);
     if (excess >= (isUrgent ? 1 : wanted)) return this.#reserve.lend(Math.min(excess, wanted), shortage);

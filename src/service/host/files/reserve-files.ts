@@ -17,6 +17,11 @@ export interface Shortage {
   readonly bytes: number;
 }
 
+export const blockBytes = 4_096;
+
+/** The space to free for a write: its bytes in whole blocks, plus one block for a directory entry or an index block. */
+export const wantedFor = (bytes: number): number => blockBytes * (Math.ceil(bytes / blockBytes) + 1);
+
 const ascending = (one: Spare, other: Spare): number => one.bytes - other.bytes;
 
 /**
@@ -99,7 +104,10 @@ export class ReserveFiles {
       if (this.#files.moveSpace === undefined || spare === undefined || length === 0) return false;
       const before = spare.bytes;
       try {
-        this.#files.moveSpace!(spare.path, Math.max(0, before - bytes), path, length);
+        // Another spare file may have supplied a part. What is freed beyond the rest could be lost to other programs.
+        const restBytes = length - (await this.#using(path, (file) => file.size()));
+        const movedBytes = restBytes > 0 ? Math.min(bytes, wantedFor(restBytes)) : bytes;
+        this.#files.moveSpace!(spare.path, Math.max(0, before - movedBytes), path, length);
       } catch {
         // Ignore the error: the write is retried, and will report it. A new file may first need space for its directory
         // entry.

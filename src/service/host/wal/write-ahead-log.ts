@@ -58,6 +58,8 @@ export class WriteAheadLog implements Storage {
   #lastPlanned = 0;
   /** The bytes of all batches, without what compaction has rewritten. */
   #loggedBytes: number;
+  /** The part of the pending batch that lies beyond the preallocated space. On a full disk, the reserve must supply it. */
+  #missingBytes = 0;
   #writing: Promise<void> | null = null;
   #writingSince = 0;
   #idle: NodeJS.Timeout | null = null;
@@ -259,17 +261,18 @@ export class WriteAheadLog implements Storage {
     const trim = this.#compactor.trimming;
     const batch = this.#seal();
     const entries = this.#eviction.seal();
-    const missingBytes = Math.max(0, this.#end - this.#space.reserved);
-    if (missingBytes > 0) {
+    this.#missingBytes = Math.max(0, this.#end - this.#space.reserved);
+    if (this.#missingBytes > 0) {
       // Wait until the zeros for this range are written, since they would overwrite the batch.
       await this.#space.pending;
       this.#space.extendTo(this.#end);
     }
-    const shortage = { path: this.#segment.path, length: this.#end, bytes: missingBytes };
+    const shortage = { path: this.#segment.path, length: this.#end, bytes: this.#missingBytes };
     await this.#fullDisk.write(shortage, async () => {
       await this.#segment.file.writeDurably(batch.bytes, start);
       this.#noteSynced();
     });
+    this.#missingBytes = 0;
     this.#syncs++;
     const syncMs = performance.now() - this.#writingSince;
     this.#syncMsMax = Math.max(this.#syncMsMax, syncMs);
@@ -339,7 +342,10 @@ export class WriteAheadLog implements Storage {
 
   #asOwnerOfSpace(): LogSpace {
     return {
-      roomBytes: () => this.#space.roomAfter(this.#rotating ? Number.POSITIVE_INFINITY : this.#end) - this.#batch.bytes,
+      roomBytes: () =>
+        this.#space.roomAfter(this.#rotating ? Number.POSITIVE_INFINITY : this.#end) -
+        this.#missingBytes -
+        this.#batch.bytes,
       compactionBytes: () => this.#compactor.neededBytes,
       loggedBytes: () => this.#loggedBytes,
       needsSnapshot: () => this.#compactor.isBlocked,
