@@ -1,9 +1,9 @@
 // A step of the build: writes src/course/lab/catalog/changed-rules.json, with the line of each piece of source code. In
-// src/course/lab/syllabus it writes the index of the lessons and the glossary's definitions.
+// src/course/lab/syllabus it writes the index of the lessons, their terms, and the glossary's definitions.
 import { readFileSync, writeFileSync } from "node:fs";
 import { knownBugs } from "../../src/course/lab/catalog/bugs.ts";
 import { outlineOf } from "../../src/course/lab/syllabus/lesson-outline.ts";
-import { lessonChapters } from "../../src/course/lab/syllabus/lessons.ts";
+import { lessonChapters, lessons } from "../../src/course/lab/syllabus/lessons.ts";
 import type { ChangedRule, KnownBug, SourceText } from "../../src/tools/reports/known-bug.ts";
 import { changedRulesOf } from "./changed-rules.ts";
 import { parseGlossary } from "./parse-glossary.ts";
@@ -38,6 +38,10 @@ writeFileSync(new URL("src/course/lab/catalog/changed-rules.json", root), JSON.s
 
 const index = lessonChapters.map((chapter) => ({ ...chapter, lessons: chapter.lessons.map(outlineOf) }));
 writeFileSync(new URL("src/course/lab/syllabus/lesson-index.json", root), JSON.stringify({ chapters: index }));
+
+// Every page loads the index, but only the glossary needs the terms of all lessons.
+const termsByLesson = Object.fromEntries(lessons.map(({ id, terms = [] }) => [id, terms]));
+writeFileSync(new URL("src/course/lab/syllabus/lesson-terms.json", root), JSON.stringify({ termsByLesson }));
 
 const entries = parseGlossary(readFileSync(new URL("docs/glossary.md", root), "utf8"));
 writeFileSync(new URL("src/course/lab/syllabus/glossary.json", root), JSON.stringify({ entries }));

@@ -8,8 +8,6 @@ export interface LessonOutline extends Pick<Lesson, "id" | "number" | "title" | 
   readonly goals: readonly string[];
   /** The ids of the scenarios that it runs. */
   readonly scenarios: readonly string[];
-  /** The glossary's terms that it introduces. */
-  readonly terms: readonly string[];
 }
 
 /** A student reads a caption more slowly than prose, and then studies the step's picture. */
@@ -25,10 +23,10 @@ const stepMinutes = ({ title, caption, question, game }: LessonStep): number =>
   (game === undefined ? 0 : minutesPer.game);
 
 export const outlineOf = (lesson: Lesson): LessonOutline => {
-  const { id, number, title, problem, rule, runs, terms = [] } = lesson;
+  const { id, number, title, problem, rule, runs } = lesson;
   const goals = lesson.playground ? lesson.playground.goals.map((goal) => goal.id) : [];
   const rest = readingMinutes(problem, rule) + goals.length * minutesPer.goal;
   const minutes = Math.ceil(runs.flatMap(({ steps }) => steps).reduce((sum, step) => sum + stepMinutes(step), rest));
   const scenarios = [...new Set([lesson, ...runs].flatMap(({ scenario }) => scenario?.id ?? []))];
-  return { id, number, title, problem, rule, minutes, goals, scenarios, terms };
+  return { id, number, title, problem, rule, minutes, goals, scenarios };
 };
