@@ -2,8 +2,7 @@
 // PART…` runs only these parts, and "tests" stands for all whose name ends in "-tests". `--list` only prints the parts and
 // their files, or with `--json` their names. `--chaos-seconds N` sets how long the chaos run and the judges inject faults.
 import { ensureReady, refuse } from "./build/setup.mjs";
-import { filesOfPart, testPartNames } from "./test/campaign-parts.mjs";
-import { wholeFiles } from "./test/picks.mjs";
+import { picksOfPart, testPartNames } from "./test/campaign-parts.mjs";
 import { node } from "./test/run-node.mjs";
 import { runWithSummary } from "./test/run-stages.mjs";
 import { seededStage } from "./test/test-stages.mjs";
@@ -14,8 +13,8 @@ const chaosSeconds = at < 0 ? "600" : String(args.splice(at, 2)[1]);
 if (!/^[1-9]\d*$/.test(chaosSeconds)) refuse(64, "--chaos-seconds takes a whole number of seconds.");
 
 const testParts = testPartNames.map((name) => {
-  const files = filesOfPart(name);
-  return { ...seededStage(name, () => wholeFiles(files)), files };
+  const picks = picksOfPart(name);
+  return { ...seededStage(name, () => picks), picks };
 });
 const parts = [
   ...testParts,
@@ -37,7 +36,8 @@ if (args.includes("--json")) {
   if (!args.includes("--list")) refuse(64, "--json needs --list.");
   console.log(JSON.stringify(wanted.map(({ name }) => name)));
 } else if (args.includes("--list")) {
-  for (const { name, files = [] } of wanted) console.log([name, ...files].join("\n  "));
+  const lineOf = ({ file, pattern }) => (pattern === undefined ? file : `${file} (some of its tests)`);
+  for (const { name, picks = [] } of wanted) console.log([name, ...picks.map(lineOf)].join("\n  "));
 } else {
   ensureReady();
   process.env.QUORATE_CAMPAIGN = "1";

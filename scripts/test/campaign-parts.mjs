@@ -1,10 +1,12 @@
+import { except } from "./picks.mjs";
 import { isPure, testFiles } from "./test-files.mjs";
 
 const isIn = (pattern) => (file) => pattern.test(file);
 
-/** A test file belongs to the first part that accepts it. Split a part when it takes more than an hour. */
+/** A test file belongs to the first part that accepts it. Split a part when it takes more than an hour on two cores. */
 const parts = {
-  "protocol-tests": isIn(/^src\/(course\/(textbook|service-scenarios)|service\/(consensus|replication|store))\//),
+  "store-protocol-tests": isIn(/^src\/(course\/service-scenarios\/store|service\/(replication|store))\//),
+  "protocol-tests": isIn(/^src\/(course\/(textbook|service-scenarios)|service\/consensus)\//),
   "tool-tests": isPure,
   "process-tests": isIn(/^test\/e2e\/cli\/processes\./),
   "lab-process-tests": isIn(/^test\/e2e\/cli\/processes-of-lab\./),
@@ -21,9 +23,22 @@ const parts = {
   "other-tests": () => true,
 };
 
-export const testPartNames = Object.keys(parts);
+/** The tests of a file run one after the other. If that takes too long, some of them leave its part and form another. */
+const splitParts = {
+  "raft-exercise-tests": { file: "test/exercises/all-cases.slow.test.ts", pattern: "^(raft|key-value|sharded-store) " },
+  "more-simulated-store-tests": { file: "test/programs/store/store.slow.test.ts", pattern: "in batch [5-9] of seeds" },
+};
+
+export const testPartNames = [...Object.keys(parts), ...Object.keys(splitParts)];
 
 const allFiles = testFiles();
 
-export const filesOfPart = (name) =>
-  allFiles.filter((file) => testPartNames.find((part) => parts[part](file)) === name);
+function remainingTests(file) {
+  const patterns = Object.values(splitParts).flatMap((pick) => (pick.file === file ? [pick.pattern] : []));
+  return patterns.length === 0 ? { file } : { file, pattern: except(patterns) };
+}
+
+export function picksOfPart(name) {
+  if (name in splitParts) return [{ ...splitParts[name], missing: `the pattern of the part ${name} selects no test` }];
+  return allFiles.filter((file) => Object.keys(parts).find((part) => parts[part](file)) === name).map(remainingTests);
+}

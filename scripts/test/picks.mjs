@@ -10,7 +10,10 @@ const anyOf = (names) => `(?:${names.map(escaped).join("|")})$`;
 /** The pattern for the tests with exactly these names. */
 export const only = (names) => `^${anyOf(names)}`;
 
-export const allBut = (names) => `^(?!${anyOf(names)})`;
+/** The pattern for the tests that none of these patterns selects. */
+export const except = (patterns) => `^(?![^]*(?:${patterns.join("|")}))`;
+
+export const allBut = (names) => except([only(names)]);
 
 /** One pick for each file, in the order of the first ones. */
 export function merged(picks) {
