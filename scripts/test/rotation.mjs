@@ -11,7 +11,7 @@ import { isFast } from "./test-files.mjs";
 const numberMax = 1_000_000;
 /** With this distance between the first seeds of two numbers, every seed fits into 31 bits. */
 const seedsPerNumber = 2_000;
-export const sliceSeconds = 480;
+export const sliceSeconds = 300;
 /** A single test that takes longer runs only in the campaign. */
 const testSecondsMax = 300;
 /** A file that takes longer rotates in pieces of about this cost. */

@@ -3,7 +3,7 @@
 import { build, compile, ensureInstalled, ensureNode, refuse } from "../build/setup.mjs";
 import { bin, node } from "./run-node.mjs";
 import { runWithSummary } from "./run-stages.mjs";
-import { coreStage, fastStage, sliceStage } from "./test-stages.mjs";
+import { coreAndSliceStage, coreStage, fastStage, sliceStage } from "./test-stages.mjs";
 
 /** All stages, in order. */
 const stages = [
@@ -44,6 +44,7 @@ const stages = [
   fastStage,
   coreStage,
   sliceStage,
+  coreAndSliceStage,
 ];
 
 /** The stages of `npm test`. The others are slow and rarely fail, so `.ci/run` runs them. */

@@ -30,8 +30,9 @@ export const fastStage = {
   run: () => runMeasured("tests", { picks: corePicks().filter(({ file }) => isFast(file)) }),
 };
 
-/** The rest of the core. */
-export const coreStage = seededStage("core", () => corePicks().filter(({ file }) => !isFast(file)));
+const restOfCore = () => corePicks().filter(({ file }) => !isFast(file));
+
+export const coreStage = seededStage("core", restOfCore);
 
 /** Fast files rotate too, because `npm test` always gives them the same seeds. */
 export function rotatingFiles() {
@@ -40,9 +41,14 @@ export function rotatingFiles() {
   return testFiles().filter((test) => fits(test) && !whole.some(({ file }) => file === test));
 }
 
-export const sliceStage = seededStage("slice", (number) => {
+function slicePicks(number) {
   const slices = slicesOf(rotatingFiles(), storedCosts());
   const at = (number - 1) % slices.length;
   console.log(`slice ${at + 1} of ${slices.length}: ${Math.round(slices[at].seconds)} s of stored costs`);
   return slices[at].picks;
-});
+}
+
+export const sliceStage = seededStage("slice", slicePicks);
+
+/** A slice alone leaves the CPUs idle while its last tests wait for their processes. Beside the core, it does not. */
+export const coreAndSliceStage = seededStage("core-and-slice", (number) => [...restOfCore(), ...slicePicks(number)]);

@@ -111,7 +111,7 @@ export const course = {
   "grader: paxos": grader("paxos", "classic.ts"),
   "grader: raft": grader("raft", "figure-2.ts"),
   "grader: key-value": grader("key-value", "one-server.ts"),
-  "grader: sharded-store": grader("sharded-store", "push.ts"),
+  "grader: sharded-store": grader("sharded-store", "pull.ts"),
   "exercise start": {
     works: [
       ...tests("test/exercises/command.slow.test.ts", "writes the starting file of", "lists the exercises"),

@@ -44,7 +44,7 @@ describe("the slices", () => {
     expect([...left]).toEqual([]);
   });
 
-  it("of this repository take about ten minutes each", () => {
+  it("of this repository take about five minutes each", () => {
     for (const { seconds } of slicesOf(rotatingFiles(), storedCosts())) {
       expect(seconds).toBeGreaterThan(0.4 * sliceSeconds);
       expect(seconds).toBeLessThan(1.5 * sliceSeconds);

@@ -16,7 +16,8 @@ writeFiles(clone.folder, {
     sums: { works: "src/model/passing.test.ts: pass", refuses: "src/model/passing.test.ts: is renamed" },
     seeds: { works: "src/model/seeds.slow.test.ts: in the core", refuses: "src/model/removed.slow.test.ts" },
   };`,
-  "test/costs.json": "{}",
+  // With this cost, all files fit into one slice.
+  "test/costs.json": '{ "src/model/seeds.slow.test.ts": { "seconds": 2 } }',
   ".ci/rotation": "7\n",
   "src/model/seeds.slow.test.ts": testFile(`
     import { firstSeed } from "../../test/support/scale.ts";
@@ -90,5 +91,12 @@ describe("the stages of .ci/run", () => {
     expect(slice.stdout).toContain("failed: src/model/seeds.slow.test.ts\n    only rotates\n");
     expect(slice.stdout).toContain("QUORATE_FIRST_SEED=14001 npx vitest run FILE");
     expect(slice.status).toBe(1);
+  });
+
+  it("the core and a slice together report the failures of both", () => {
+    const both = clone.run("scripts/test.mjs", "core-and-slice");
+    expect(both.stdout).toContain("failed: src/model/seeds.slow.test.ts\n    only rotates\n");
+    expect(both.stdout).toContain("failed: src/model/removed.slow.test.ts\n");
+    expect(both.status).toBe(1);
   });
 });
