@@ -7,9 +7,10 @@
 // not depend on one that is not selected. Fast tests are named too, so that renaming a file can't drop a feature.
 import { course } from "./features/course.mjs";
 import { programs } from "./features/programs.mjs";
+import { releases } from "./features/releases.mjs";
 import { repository } from "./features/repository.mjs";
 import { service } from "./features/service.mjs";
 import { studio } from "./features/studio.mjs";
 import { tools } from "./features/tools.mjs";
 
-export const features = { ...course, ...tools, ...programs, ...service, ...studio, ...repository };
+export const features = { ...course, ...tools, ...programs, ...service, ...releases, ...studio, ...repository };

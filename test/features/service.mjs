@@ -377,18 +377,4 @@ export const service = {
     works: ["test/e2e/service/restore.slow.test.ts: each restore with mark-restored", ...transcript("mark-restored")],
     refuses: "test/e2e/service/restore.slow.test.ts: mark-restored refuses a directory",
   },
-
-  // Earlier releases
-  "releases: stored data": {
-    works: "test/released/stored.slow.test.ts",
-    refuses: "test/released/stored.slow.test.ts: the superblock reveals",
-  },
-  "releases: rolling upgrades": {
-    works: "test/released/mixed-versions.slow.test.ts: a rolling upgrade from",
-    refuses: ["test/released/downgrade.slow.test.ts", "test/released/etcd.test.ts"],
-  },
-  "releases: names and JSON": {
-    works: ["test/released/names.test.ts", "test/released/json-output.slow.test.ts: results of 0.4.0 stay"],
-    refuses: "test/released/saved-runs.test.ts: is refused if the code has changed",
-  },
 };
