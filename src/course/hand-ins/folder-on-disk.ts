@@ -16,6 +16,7 @@ const textBelow = (folder: string, name: string): string | undefined => {
 
 /** The files that a hand-in can reach. `path` is its real path. */
 export const folderOnDisk = (path: string): HandInFolder => {
-  const [main, text] = [basename(path), handInText(path)];
+  const main = basename(path);
+  const text = handInText(path);
   return { main, textOf: (name) => (name === main ? text : textBelow(dirname(path), name)) };
 };

@@ -13,7 +13,8 @@ export interface Journey {
 export const journeysOf = ({ events, nowMs }: Snapshot): readonly Journey[] => {
   const endsOf = (kind: string) =>
     new Map(events.flatMap((one) => (one.kind === kind ? [[one.cause, one.at] as const] : [])).toReversed());
-  const [deliveries, losses] = [endsOf("deliver"), endsOf("drop")];
+  const deliveries = endsOf("deliver");
+  const losses = endsOf("drop");
   return events.flatMap((send): readonly Journey[] => {
     if (send.kind !== "send") return [];
     const fate = deliveries.has(send.id) ? "delivered" : losses.has(send.id) ? "lost" : "in transit";

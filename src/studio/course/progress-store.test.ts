@@ -10,7 +10,8 @@ const refuse = (): never => {
 
 it("two tabs keep each other's progress, even in the same lesson", () => {
   const storage = storageOf();
-  const [one, other] = [tabOn(storage), tabOn(storage)];
+  const one = tabOn(storage);
+  const other = tabOn(storage);
   one.answer("paxos", "4", 1);
   other.win("paxos", "two-values");
   one.visit("paxos", "play");
@@ -29,7 +30,8 @@ it.each([
   const released = { ...place, answers: { 1: 0, "old-entry": 1 }, goals: ["erased", "figure-8"] };
   const storage = storageOf(new Map([["quorate.progress.lesson.raft-log", JSON.stringify(released)]]));
   const tab = tabOn(storage);
-  const [log, safety] = [tab.of("raft-log"), tab.of("raft-safety")];
+  const log = tab.of("raft-log");
+  const safety = tab.of("raft-safety");
   expect([log.step, log.isFinished, safety.step, safety.isFinished]).toEqual(expected);
   expect([log.answers, log.goals, safety.answers, safety.goals]).toEqual([
     { 1: 0 },

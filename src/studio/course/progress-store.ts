@@ -57,7 +57,8 @@ const editionKey = "quorate.progress.edition";
 
 /** In release 0.4.0, Raft's safety was the second half of the lesson on its log. */
 const splitRaftLog = (storage: KeyValueStorage): void => {
-  const [first, second] = ["raft-log", "raft-safety"];
+  const first = "raft-log";
+  const second = "raft-safety";
   const whole = parseProgress(storage.getItem(lessonPrefix + first) ?? "");
   if (whole === undefined) return;
   const isInSecond = placeOf(first, whole.step).id === second;

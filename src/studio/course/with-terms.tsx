@@ -43,7 +43,8 @@ const show = (popover: HTMLElement, word: HTMLElement, close: () => void): (() =
 
 const Term = ({ text, entry }: { readonly text: string; readonly entry: GlossaryEntry }): JSX.Element => {
   const [isOpen, setIsOpen] = useState(false);
-  const [word, popover] = [useRef<HTMLButtonElement>(null), useRef<HTMLSpanElement>(null)];
+  const word = useRef<HTMLButtonElement>(null);
+  const popover = useRef<HTMLSpanElement>(null);
   useLayoutEffect(
     () => (isOpen ? show(popover.current!, word.current!, () => setIsOpen(false)) : undefined),
     [isOpen, popover, word],

@@ -170,7 +170,8 @@ export const layOut = (run: PerformedRun, chosen: Partial<Layout> = {}): Scene =
     layout.axis === "time"
       ? positionsByTime(view)
       : positionsByOrder(view, new Set(eventsIn(drawn).map(({ id }) => id)), breaks, clocks?.dots, columnMsMax);
-  const [start, end] = [positions[0] ?? 0, (positions.at(-1) ?? 0) + 1];
+  const start = positions[0] ?? 0;
+  const end = (positions.at(-1) ?? 0) + 1;
   const positionOf: PositionOf = (id) => positions[view.indexOf(id)] ?? start;
   const labels = new Labels(trace.events.length > labelledEventsMax);
   const calls = new Set(drawn.locals.map(({ id }) => id));

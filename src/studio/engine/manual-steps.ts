@@ -138,7 +138,8 @@ const walk = (
     throw new AgendaFullError("stops where the user chooses");
   };
   const agenda = agendaOf({ schedule: "ordered", choices, model, dials, listen });
-  const [push, pop] = [agenda.push.bind(agenda), agenda.pop.bind(agenda)];
+  const push = agenda.push.bind(agenda);
+  const pop = agenda.pop.bind(agenda);
   agenda.push = (time, item) => {
     const last = made.at(-1);
     const isDecided = item.kind === "message" && item.from !== item.to && last?.name === "loss" && last.value === 0;
@@ -235,7 +236,8 @@ export const pathBefore = (prepared: Prepared, steps: StepPath, event: EventId):
     path: padded(steps.path, places[at]!.length),
     taken: places[at]!.taken,
   });
-  let [low, high] = [0, places.length];
+  let low = 0;
+  let high = places.length;
   while (high - low > 1) {
     const middle = (low + high) >>> 1;
     if (walkPath(prepared, upTo(middle)).trace.events.length <= event) low = middle;

@@ -49,7 +49,8 @@ export class MessageControl {
     if (send?.kind !== "send" || (event !== send && event?.kind !== "deliver" && event?.kind !== "drop")) return null;
     if (send.node === send.peer || !this.#orders.has(send.id)) return null;
     const { dials, model, setup } = this.#prepared;
-    const [from, to] = [send.node!, send.peer!];
+    const from = send.node!;
+    const to = send.peer!;
     const distanceMs = setup.distancesMs?.[from]?.[to] ?? 0;
     return {
       send: send.id,

@@ -97,7 +97,8 @@ const sentencesOf = (trace: Trace): readonly string[] => {
 };
 
 const firstDifference = (failing: Trace, passing: Trace): string => {
-  const [before, now] = [sentencesOf(failing), sentencesOf(passing)];
+  const before = sentencesOf(failing);
+  const now = sentencesOf(passing);
   const at = before.findIndex((text, place) => text !== now[place]);
   return at < 0 ? "a random choice has another outcome" : `${now[at] ?? "nothing"} happens instead of ${before[at]}`;
 };

@@ -22,7 +22,8 @@ export const stampsOf = (
     const dot = clocks.dots.get(event.id);
     if (dot === undefined || stamped.has(dot)) continue;
     stamped.add(dot);
-    const [node, at] = [event.node!, positionOf(event.id)];
+    const node = event.node!;
+    const at = positionOf(event.id);
     byPlace.set(`${node} ${at}`, { event: event.id, node, at, text: textOf(event, clocks, labels) });
   }
   return [...byPlace.values()];

@@ -109,7 +109,8 @@ const load = async <Module, T>(
   try {
     return read(await import(url));
   } catch (thrown) {
-    const [message, line] = [thrown instanceof Error ? thrown.message : String(thrown), userLineOf(thrown)];
+    const message = thrown instanceof Error ? thrown.message : String(thrown);
+    const line = userLineOf(thrown);
     throw new Error(`${path} cannot be loaded: ${message}${line === undefined ? "" : ` (${line})`}`);
   } finally {
     loading = undefined;

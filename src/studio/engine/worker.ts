@@ -7,6 +7,7 @@ import { userLineOf } from "./user-scenario.ts";
 const { answers } = new Engine(self.name, performance.now.bind(performance));
 
 answerQuestions(self as unknown as MessagePort, answers, (thrown) => {
-  const [message, line] = [thrown instanceof Error ? thrown.message : String(thrown), userLineOf(thrown)];
+  const message = thrown instanceof Error ? thrown.message : String(thrown);
+  const line = userLineOf(thrown);
   return line === undefined || message.includes(line) ? message : `${line}: ${message}`;
 });

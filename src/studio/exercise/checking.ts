@@ -78,7 +78,8 @@ export class Checking {
     const { store, exercise } = this;
     if (this.opened.value?.test === failed.test && store.error.value === "") return;
     if (store.tasks.value.length > 0) store.simulator.stop("");
-    [this.opened.value, store.summary.value] = [failed, null];
+    this.opened.value = failed;
+    store.summary.value = null;
     await store.attempt(async () => {
       const test = exercise.tests.find(({ name }) => name === failed.test)!;
       const again = judgeTests(pageExaminer(exercise, store.simulator, this.seed), exercise, [test], 1);

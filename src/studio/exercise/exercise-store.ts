@@ -101,7 +101,8 @@ export class ExerciseStore {
   /** Compiles the files, and gives `work` a simulator for them. */
   async #withHandIn(work: (simulator: Simulator, version: Version) => Promise<void>): Promise<void> {
     if (this.isCompiling.value) return;
-    [this.isCompiling.value, this.error.value] = [true, ""];
+    this.isCompiling.value = true;
+    this.error.value = "";
     let simulator: Simulator | undefined;
     const started: SandboxedWorker[] = [];
     try {

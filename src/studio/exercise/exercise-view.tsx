@@ -65,7 +65,8 @@ const CheckButton = ({ store }: ExerciseProps): JSX.Element => {
 export const ExerciseView = ({ exercise }: { readonly exercise: ShownExercise }): JSX.Element => {
   const store = useMemo(() => new ExerciseStore(exercise), [exercise]);
   useEffect(() => () => store.close(), [store]);
-  const [tab, error] = [store.tab.value, store.error.value];
+  const tab = store.tab.value;
+  const error = store.error.value;
   const Panel = panels[tab];
   const shownTabs = tabs.filter((name) => name !== "Chapter" || exercise.chapter !== undefined);
   return (

@@ -18,7 +18,8 @@ const isRunning = ({ test, result }: TestGrade, checking: Checking | undefined):
   result === undefined && checking?.state.value === "running" && checking.begun.value.includes(test.name);
 
 const Row = ({ store, grade }: ExerciseProps & { readonly grade: TestGrade }): JSX.Element => {
-  const [{ test, result, score }, checking] = [grade, store.checking.value?.subject];
+  const { test, result, score } = grade;
+  const checking = store.checking.value?.subject;
   const isLeftOut = test.stage === "processes";
   const outcome = isLeftOut ? undefined : result?.outcome;
   const open = (): void => {
@@ -50,7 +51,8 @@ const Row = ({ store, grade }: ExerciseProps & { readonly grade: TestGrade }): J
 export const Score = ({ store }: ExerciseProps): JSX.Element => {
   const { subject: checking, version } = store.checking.value ?? {};
   if (checking === undefined) return <p class="score" role="status" />;
-  const [tests, state] = [checking.grades.value, checking.state.value];
+  const tests = checking.grades.value;
+  const state = checking.state.value;
   const ended = tests.filter(({ result }) => result !== undefined).length;
   const remarks = [
     state === "running" && `${ended} of ${tests.length} tests have ended`,

@@ -33,7 +33,8 @@ const newTerms = ({ frames, terms }: PerformedLesson, { id }: Frame, phrases: re
 /** Sentences that are still to come keep their room, and screen readers read them. */
 const Sentences = ({ walk, player }: CaptionProps): JSX.Element => {
   const { frame, cues, pointedAt } = player;
-  const [now, hasPlayed] = [player.at.value, player.hasPlayed.value];
+  const now = player.at.value;
+  const hasPlayed = player.hasPlayed.value;
   const terms = newTerms(
     walk.lesson,
     frame,

@@ -53,7 +53,8 @@ const clusterAt = ({ figure, shown: { motion, clients, timerUsMax } }: RingScene
     0,
     motion.findLastIndex((one) => one.row <= row),
   );
-  const [from, to] = [motion[at]!, motion[at + 1]];
+  const from = motion[at]!;
+  const to = motion[at + 1];
   const passedUs =
     to === undefined || row < from.row ? 0 : ((to.atUs - from.atUs) * (row - from.row)) / (to.row - from.row);
   const cutOff = cutOffAt(figure, row);
@@ -79,10 +80,8 @@ const tripsAt = (figure: Figure, playhead: Playhead): readonly Trip[] =>
     .filter(({ sentRow }) => sentRow < playhead.row || sentRow <= playhead.startRow || playhead.row >= figure.rows - 1)
     .map((arrow) => {
       const progress = arrow.endRow <= playhead.startRow ? 1 : progressOf(arrow, figure, playhead);
-      const [first, last] = [
-        arrow.sentRow <= playhead.startRow ? restShare : 0,
-        arrow.fate === "delivered" ? 1 : restShare,
-      ];
+      const first = arrow.sentRow <= playhead.startRow ? restShare : 0;
+      const last = arrow.fate === "delivered" ? 1 : restShare;
       return {
         ...arrow,
         // A message leaves fast, so that it can soon be told from the others of its sender.
@@ -149,7 +148,9 @@ export const discOf = (arrow: Arrow, { figure, ring }: RingScene, playhead: Play
 /** Draws a step as far as it has played. */
 export const drawStepRing = (scene: RingScene, playhead: Playhead): Drawing => {
   const { figure, ring, notes } = scene;
-  const [cluster, trips, size] = [clusterAt(scene, playhead.row), tripsAt(figure, playhead), noteSizeOf(ring)];
+  const cluster = clusterAt(scene, playhead.row);
+  const trips = tripsAt(figure, playhead);
+  const size = noteSizeOf(ring);
   const drawNote = (note: Note): readonly Shape[] => {
     if (note.kind === "messages") return drawMessageNote(note, trips, ring);
     if (note.kind === "summary") return note.row > playhead.row ? [] : [drawLabel(note, "summary", "", size, palette)];

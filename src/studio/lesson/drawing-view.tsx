@@ -36,7 +36,8 @@ export const SvgOf = ({ drawing }: { readonly drawing: Drawing }): ComponentChil
 /** The width and height of an element, and 0 until they are known. Drawings are made for the width, so that texts keep their size. */
 export const useWidth = (): readonly [RefObject<HTMLDivElement | null>, number, number] => {
   const element = useRef<HTMLDivElement>(null);
-  const [width, height] = [useSignal(0), useSignal(0)];
+  const width = useSignal(0);
+  const height = useSignal(0);
   useLayoutEffect(() => {
     const measure = (): void => {
       width.value = element.current?.clientWidth ?? 0;

@@ -28,7 +28,8 @@ const partsOf = ({ lesson, ids }: LessonWalk): readonly LessonPart[] =>
 
 /** The parts of the lesson, each with a dot for each of its steps. */
 export const Parts = ({ walk }: WalkProps): JSX.Element => {
-  const [parts, now] = [partsOf(walk), walk.at.value];
+  const parts = partsOf(walk);
+  const now = walk.at.value;
   const starts = [...parts.keys()].filter((at) => parts[at] !== parts[at - 1]);
   return (
     <ol class="parts" aria-label="Parts">
@@ -62,7 +63,8 @@ const wayOnText = ({ isInStep, isAsking, nextInterlude, lesson, at, player }: Le
 
 const WayOn = ({ walk }: WalkProps): JSX.Element | null => {
   const { lesson, nextLesson, ids, mode, playground, isInStep } = walk;
-  const [at, player] = [walk.at.value + 1, walk.player.value];
+  const at = walk.at.value + 1;
+  const player = walk.player.value;
   if (walk.isWaiting)
     return isInStep ? (
       <Button class="go" onClick={() => player!.next()}>
@@ -107,7 +109,8 @@ const WayOn = ({ walk }: WalkProps): JSX.Element | null => {
 };
 
 export const Pager = ({ walk }: WalkProps): JSX.Element => {
-  const [at, player] = [walk.at.value, walk.player.value];
+  const at = walk.at.value;
+  const player = walk.player.value;
   const task = walk.isInStep ? player!.task.value : undefined;
   return (
     <div class={task === undefined ? "pager" : "pager has-task"}>

@@ -34,7 +34,8 @@ const load = async ({ simulator }: RunStore, linked: OfLesson): Promise<Componen
   document.title = `${lesson.title} · quorate`;
   const list = ownLesson === undefined ? courseLessons : own;
   const next = list[list.findIndex(({ id }) => id === lesson.id) + 1];
-  const [{ id }, moduleUrl] = [lesson, ownLesson?.module && ownModuleUrl(ownLesson.module)];
+  const { id } = lesson;
+  const moduleUrl = ownLesson?.module && ownModuleUrl(ownLesson.module);
   const engine: LessonEngine = {
     game:
       ownLesson === undefined ? (index, chosen) => simulator.ask("game", { id, index, chosen }) : playOwn(ownLesson),

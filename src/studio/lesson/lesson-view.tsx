@@ -68,7 +68,8 @@ const useAddress = (walk: LessonWalk): void => {
   useSignalEffect(write);
   useSignalEffect(() => {
     const { isBusy, pace } = walk.playground?.playback ?? {};
-    const [hash, isDue] = [location.hash, pace?.value !== undefined && isBusy?.value === false];
+    const hash = location.hash;
+    const isDue = pace?.value !== undefined && isBusy?.value === false;
     const timer = setTimeout(() => isDue && location.hash === hash && write(), addressDelayMs);
     return () => clearTimeout(timer);
   });
@@ -120,13 +121,17 @@ const Summary = ({ walk, further }: LessonProps): JSX.Element => (
 
 export const LessonView = ({ walk, further }: LessonProps): JSX.Element => {
   const { lesson, shownPlayground: playground } = walk;
-  const [at, player, mode] = [walk.at.value, walk.player.value, walk.mode.value];
-  const [frame, showsRule] = [playground ? undefined : player?.frame, walk.interlude.value === "rule"];
+  const at = walk.at.value;
+  const player = walk.player.value;
+  const mode = walk.mode.value;
+  const frame = playground ? undefined : player?.frame;
+  const showsRule = walk.interlude.value === "rule";
   const screen = useScreen();
   useKeys(walk);
   useAddress(walk);
   const main = useRef<HTMLElement>(null);
-  const [cue, task] = [player?.at.value, playground ? undefined : player?.task.value];
+  const cue = player?.at.value;
+  const task = playground ? undefined : player?.task.value;
   // On a phone, each sentence comes into view, and so does the picture in which a move is due.
   useLayoutEffect(() => {
     if (mode !== "page" || innerWidth > narrowWidth) return;

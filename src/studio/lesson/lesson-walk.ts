@@ -118,7 +118,8 @@ export class LessonWalk {
 
   /** With undefined, the question is asked again. */
   answer(option: number | undefined): void {
-    const [{ id }, step] = [this.lesson, this.ids[this.at.value]!];
+    const { id } = this.lesson;
+    const step = this.ids[this.at.value]!;
     if (this.mode.value === "present") this.#presented.value = option;
     else if (option === undefined) progress.forgetAnswers(id, step);
     else progress.answer(id, step, option);
@@ -130,7 +131,8 @@ export class LessonWalk {
   }
 
   async play(chosen: readonly string[]): Promise<void> {
-    const [at, before] = [this.at.value, this.player.value!.frame];
+    const at = this.at.value;
+    const before = this.player.value!.frame;
     try {
       const frame = await this.#engine.game(at, chosen);
       const goesOn = chosen.length - 1 === before.play?.chosen.length;
@@ -187,11 +189,15 @@ export class LessonWalk {
 
   /** A step plays, unless the student comes back to it from the next one. */
   go(wanted: number, mode: LessonMode = this.mode.value): void {
-    const [{ id, frames }, at] = [this.lesson, Math.max(0, Math.min(wanted, this.ids.length - 1))];
-    const [frame, before] = [frames[at], this.at.value];
+    const { id, frames } = this.lesson;
+    const at = Math.max(0, Math.min(wanted, this.ids.length - 1));
+    const frame = frames[at];
+    const before = this.at.value;
     batch(() => {
       if (at !== before) this.player.value = frame && new StepPlayer(frame, at !== before - 1);
-      [this.at.value, this.mode.value, this.interlude.value] = [at, mode, undefined];
+      this.at.value = at;
+      this.mode.value = mode;
+      this.interlude.value = undefined;
       this.#presented.value = undefined;
     });
     // The playground needs a moment to load its protocol, so it starts while the student reads the rule.

@@ -30,7 +30,8 @@ interface Painter {
 }
 
 const painterOf = (walk: LessonWalk, frame: Frame, isRing: boolean, room: Room): Painter => {
-  const [{ figures, at }, { startRow }] = [walk.figuresOfRun(frame), frame];
+  const { figures, at } = walk.figuresOfRun(frame);
+  const { startRow } = frame;
   const faultsBefore = figures[at - 1]?.points.flatMap(({ id, isAtFault }) => (isAtFault ? id : [])) ?? [];
   const points = frame.figure.points.map((one) => ({ ...one, isAtFault: faultsBefore.includes(one.id) }));
   const figure = walk.isJudged ? frame.figure : { ...frame.figure, points };
@@ -69,7 +70,8 @@ const painterOf = (walk: LessonWalk, frame: Frame, isRing: boolean, room: Room):
 /** The diagram or the ring, as far as the step has played. */
 export const MovingFigure = ({ walk, player, height, scale }: StepProps): JSX.Element => {
   const [element, width, shownHeight] = useWidth();
-  const [{ frame }, task] = [player, player.task.value];
+  const { frame } = player;
+  const task = player.task.value;
   const view = walk.viewOf(frame);
   const painter = useMemo(
     () => (width === 0 ? undefined : painterOf(walk, frame, view === "ring", { width: width / scale, height })),
@@ -84,7 +86,8 @@ export const MovingFigure = ({ walk, player, height, scale }: StepProps): JSX.El
   };
   // In a presentation or a frame, the drawing shrinks to the height that is left, and stands in the middle.
   const boxOf = (id: string): Box => {
-    const [box, zoom] = [boxInDrawing(id), Math.min(width / drawing!.width, shownHeight / drawing!.height)];
+    const box = boxInDrawing(id);
+    const zoom = Math.min(width / drawing!.width, shownHeight / drawing!.height);
     const x = (width - zoom * drawing!.width) / 2 + zoom * box.x;
     return { x, y: zoom * box.y, width: zoom * box.width, height: zoom * box.height };
   };

@@ -43,7 +43,9 @@ const Chart = ({ lanes, attempt: { drill, points }, judged, onMove }: ChartProps
   });
   const drawBar = ({ isRead, lane, text, tone = "plain", from, to }: OperationBar, bar: number): JSX.Element => {
     const why = judged.wrong.find((one) => one.bar === bar)?.why;
-    const [min, max, name] = [steps * from + inset, steps * to - inset, `${lanes[lane]} ${text}`];
+    const min = steps * from + inset;
+    const max = steps * to - inset;
+    const name = `${lanes[lane]} ${text}`;
     const mark = why !== undefined ? " ✘" : isRead ? " ✔" : "";
     return (
       <div
@@ -105,7 +107,8 @@ export const PointsView = ({
   lanes,
   drill,
 }: WalkProps & { readonly lanes: readonly string[]; readonly drill: PointsDrill }): JSX.Element => {
-  const [saved, seed] = [useSignal(attemptAt(drill)), useSignal(1)];
+  const saved = useSignal(attemptAt(drill));
+  const seed = useSignal(1);
   const attempt = saved.value.drill === drill ? saved.value : attemptAt(drill);
   const judged = judge(attempt);
   const change = (changed: Omit<Attempt, "drill">): void => {

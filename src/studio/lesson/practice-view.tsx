@@ -101,7 +101,8 @@ const useProgress = <State,>(drill: Drill, initial: State): readonly [State, (st
 /** A comma or a space moves on to the next box, so that a vector can be typed or pasted as it is written. */
 const spreadEntries = ({ currentTarget: input }: TargetedInputEvent<HTMLInputElement>): void => {
   const all = [...input.form!.querySelectorAll("input")];
-  const [boxes, entries] = [all.slice(all.indexOf(input)), input.value.replace(/^[[,\s]+|]$/g, "").split(/[,\s]+/)];
+  const boxes = all.slice(all.indexOf(input));
+  const entries = input.value.replace(/^[[,\s]+|]$/g, "").split(/[,\s]+/);
   if (entries.length > boxes.length) return;
   for (const [at, entry] of entries.entries()) if (boxes[at]!.value !== entry) boxes[at]!.value = entry;
   boxes[entries.length - 1]!.focus({ preventScroll: true });

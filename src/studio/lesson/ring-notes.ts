@@ -59,7 +59,8 @@ const stackedIn = (notes: readonly Note[], { x, y, width }: Box): readonly Note[
 
 /** A box that lies in the direction of `angle`, with its nearest edge or corner `distance` away. */
 const boxTowards = ({ x, y }: Position, angle: number, distance: number, { width, height }: Size): Box => {
-  const [cos, sin] = [Math.cos(angle), Math.sin(angle)];
+  const cos = Math.cos(angle);
+  const sin = Math.sin(angle);
   const pushed = (share: number): number => Math.max(-1, Math.min(1, 2 * share));
   return {
     x: x + distance * cos + ((pushed(cos) - 1) * width) / 2,

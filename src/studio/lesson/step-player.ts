@@ -4,8 +4,14 @@ import { type Frame, isWanted, type ShownTask } from "../../tools/lesson-engine/
 import { viewsBetween } from "../../tools/lesson-engine/views-between.ts";
 import { prefersStill } from "../page/reduced-motion.ts";
 
-/** Real milliseconds: before a cue starts to move, for reading one word, for a row, and at most for all rows of a cue. */
-const [leadMs, wordMs, rowMsMin, rowMsMax, cueMsMax] = [350, 240, 700, 1500, 7000];
+/** The pause before a cue starts to move. All these times are real, not virtual. */
+const leadMs = 350;
+/** The time for reading one word. */
+const wordMs = 240;
+const rowMsMin = 700;
+const rowMsMax = 1500;
+/** The limit for all rows of one cue together. */
+const cueMsMax = 7000;
 
 /**
  * The playhead of one step. It moves through the rows of the step's figure, and waits for the student after each cue.
@@ -36,7 +42,8 @@ export class StepPlayer {
   readonly views: ReadonlySignal<Frame["views"]> = computed(() => {
     const { motion, views } = this.frame;
     const at = motion.findLastIndex(({ row }) => row <= this.row.value);
-    const [from, to] = [motion[at], motion[at + 1]];
+    const from = motion[at];
+    const to = motion[at + 1];
     if (this.row.value >= this.endRow || from === undefined) return views;
     if (to === undefined || !to.isSample) return from.views;
     return viewsBetween(from.views, to.views, (this.row.value - from.row) / (to.row - from.row));
@@ -47,7 +54,8 @@ export class StepPlayer {
   constructor(frame: Frame, plays: boolean) {
     this.frame = frame;
     this.cues = cuesOf(frame);
-    [this.startRow, this.endRow] = [frame.startRow, frame.figure.rows - 1];
+    this.startRow = frame.startRow;
+    this.endRow = frame.figure.rows - 1;
     this.row = signal(this.startRow);
     if (plays) this.#play(0);
     else this.finish();
@@ -129,8 +137,10 @@ export class StepPlayer {
 
   #rest(at: number, row: number = this.endRow): void {
     batch(() => {
-      [this.at.value, this.row.value] = [at, Math.min(row, this.cues[at]!.row)];
-      [this.isPlaying.value, this.dealtWith.value] = [false, []];
+      this.at.value = at;
+      this.row.value = Math.min(row, this.cues[at]!.row);
+      this.isPlaying.value = false;
+      this.dealtWith.value = [];
     });
   }
 }

@@ -61,9 +61,13 @@ const StepTransport = ({ walk, player }: Pick<StepProps, "walk" | "player">): JS
 };
 
 /** Every view can be drawn in the width that a phone gives it. */
-const [stateWidthMin, zoomMax] = [346, 1.5];
-/** Pixels in the side column: its height beyond the picture's, a card's padding, and a question's and a verdict's height. */
-const [sideExtra, cardPadding, questionHeight, verdictHeight] = [85, 28, 160, 90];
+const stateWidthMin = 346;
+const zoomMax = 1.5;
+/** The side column is this many pixels higher than the picture. */
+const sideExtra = 85;
+const cardPadding = 28;
+const questionHeight = 160;
+const verdictHeight = 90;
 
 /** The state may shrink to this share of its usual size to leave room for a question. */
 const shrinkMax = 0.78;

@@ -34,7 +34,8 @@ it.each<[string, object]>([
 ])("reads %j", (hash, address) => expect(parseAddress(hash)).toEqual(address));
 
 it("compresses only a long replay string, and refuses a truncated link", async () => {
-  const [short, long] = [`q1:${"ab-_".repeat(58)}SUM4`, `q1:${"ab-_".repeat(59)}SUM4`];
+  const short = `q1:${"ab-_".repeat(58)}SUM4`;
+  const long = `q1:${"ab-_".repeat(59)}SUM4`;
   expect([await linkOf(short), await replayOf(short)]).toEqual([short, short]);
   const link = await linkOf(long);
   expect(link).toMatch(/^z1:[\w-]{1,40}SUM4$/);

@@ -3,7 +3,8 @@ import { Button, type StoreProps } from "./controls.tsx";
 
 /** Lists the runs that the user has made on this page. Each of them can be shown again. */
 export const Branches = ({ store }: StoreProps): JSX.Element | null => {
-  const [branches, present] = [store.branches.value, store.branch.value ?? 0];
+  const branches = store.branches.value;
+  const present = store.branch.value ?? 0;
   if (branches.length < 2) return null;
   // A run from which another run was derived is not listed, since Undo leads back to it.
   const parents = new Set(branches.map(({ parent }) => parent));

@@ -2,7 +2,8 @@ import type { JSX } from "preact";
 import { Button, Choice, Panel, type StoreProps } from "./controls.tsx";
 
 const WalkButtons = ({ store }: StoreProps): JSX.Element => {
-  const [part, { captions }] = [store.view.part.value, store.view.scene.value!];
+  const part = store.view.part.value;
+  const { captions } = store.view.scene.value!;
   return (
     <div class="row">
       <Button class="primary" onClick={() => store.showPart(part + 1)}>
@@ -18,7 +19,8 @@ const WalkButtons = ({ store }: StoreProps): JSX.Element => {
  * out of sight.
  */
 export const PresentCaption = ({ store }: StoreProps): JSX.Element => {
-  const [part, { captions }] = [store.view.part.value, store.view.scene.value!];
+  const part = store.view.part.value;
+  const { captions } = store.view.scene.value!;
   return (
     <div class="bar walk-bar">
       <WalkButtons store={store} />

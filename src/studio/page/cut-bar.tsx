@@ -6,7 +6,8 @@ import type { View } from "./view.ts";
 
 /** Says whether the cut is consistent, and moves it at each process. */
 export const CutBar = ({ view }: { readonly view: View }): JSX.Element | null => {
-  const [scene, cut] = [view.scene.value!, view.cut.value];
+  const scene = view.scene.value!;
+  const cut = view.cut.value;
   if (cut === null) return null;
   const { orphans, inTransit } = crossingOf(scene, cut);
   const [orphan] = orphans;

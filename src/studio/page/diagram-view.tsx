@@ -29,7 +29,8 @@ const usePicture = ({ view, selected, relation }: RunStore, isCompact: boolean):
     return events === undefined && !view.isDimmed.value ? null : new Set(events);
   });
   return useComputed(() => {
-    const [scene, playhead] = [view.scene.value!, view.playhead.value];
+    const scene = view.scene.value!;
+    const playhead = view.playhead.value;
     return {
       ...index.value,
       scene,
@@ -48,7 +49,8 @@ const usePicture = ({ view, selected, relation }: RunStore, isCompact: boolean):
 
 const paint = (canvas: HTMLCanvasElement, picture: Picture): void => {
   const ratio = devicePixelRatio;
-  const [width, height] = [Math.round(picture.viewport.width * ratio), Math.round(picture.lanes.height * ratio)];
+  const width = Math.round(picture.viewport.width * ratio);
+  const height = Math.round(picture.lanes.height * ratio);
   if (canvas.width !== width || canvas.height !== height) Object.assign(canvas, { width, height });
   const context = canvas.getContext("2d", { alpha: false })!;
   context.setTransform(ratio, 0, 0, ratio, 0, 0);

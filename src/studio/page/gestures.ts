@@ -24,7 +24,8 @@ const headDrag = (store: RunStore, { scene, viewport }: Picture, row: number): G
       selecting ??= store.pick(messages.end[row]!, false);
       const limits = store.selected.value?.message;
       if (limits == null || limits.send !== messages.send[row]) return;
-      const [earliest, latest] = [positionOfTime(scene, limits.earliestMs), positionOfTime(scene, limits.latestMs)];
+      const earliest = positionOfTime(scene, limits.earliestMs);
+      const latest = positionOfTime(scene, limits.latestMs);
       store.view.drag.value = { row, to: Math.min(latest, Math.max(earliest, to)), earliest, latest };
     },
     async end() {

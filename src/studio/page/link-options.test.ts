@@ -32,7 +32,8 @@ it.each([
   ["example=3&part=2&labels=vector", 2, [{ labels: "vector" }, 1]],
   ["example=1&part=1", 0, [0]],
 ])("the options %j select example %i, and show %j", async (query, example, expected) => {
-  const [{ store, shown }, options] = [pageWith(), new URLSearchParams(query)];
+  const { store, shown } = pageWith();
+  const options = new URLSearchParams(query);
   await applyOptions(store, options);
   expect([exampleIn(store, options), shown]).toEqual([example, expected]);
 });

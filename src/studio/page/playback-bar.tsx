@@ -24,7 +24,9 @@ const densityOf = ({ start, end, messages }: Scene): string => {
  */
 const Scrubber = ({ view }: { readonly view: View }): JSX.Element => {
   const density = useComputed(() => densityOf(view.scene.value!));
-  const [scene, viewport, playhead] = [view.scene.value!, view.viewport.value, view.playhead.value];
+  const scene = view.scene.value!;
+  const viewport = view.viewport.value;
+  const playhead = view.playhead.value;
   const { start, end, marks } = scene;
   const x = (at: number): number => (bars * (at - start)) / (end - start);
   const span = spanOf(viewport);

@@ -57,7 +57,8 @@ const useLink = (store: RunStore): ReadonlySignal<string> => {
 
 const Header = ({ store }: StoreProps): JSX.Element => {
   const link = useLink(store);
-  const [card, summary] = [store.card.value, store.summary.value];
+  const card = store.card.value;
+  const summary = store.summary.value;
   const title =
     card?.title ?? summary?.title ?? (store.error.value === "" ? "Open a run" : "This run cannot be opened");
   useEffect(() => {

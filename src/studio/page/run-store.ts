@@ -228,7 +228,8 @@ export class RunStore {
       const unfolded = change.labels === "lamport" || change.labels === "vector" ? { isFolded: false } : {};
       const layout = { ...view.scene.value!.layout, ...unfolded, ...change };
       const { scene } = await this.simulator.ask("layOut", { layout });
-      const [part, before] = [view.part.value, view.scene.value!];
+      const part = view.part.value;
+      const before = view.scene.value!;
       batch(() => {
         view.show(scene);
         // Keep the view if only the labels have changed, unless clock labels have added columns.

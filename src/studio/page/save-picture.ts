@@ -3,7 +3,10 @@ import { paletteOf } from "../diagram/palette.ts";
 import { save } from "./save-file.ts";
 import type { View } from "./view.ts";
 
-const [margin, lineHeight, characterWidth, linesMax] = [12, 20, 7.5, 12];
+const margin = 12;
+const lineHeight = 20;
+const characterWidth = 7.5;
+const linesMax = 12;
 
 /** The captions to save: only the present one while the user steps through an example, and otherwise all. */
 const captionsOf = ({ scene, part }: View): readonly string[] => {

@@ -71,7 +71,8 @@ export class Simulator {
     return this.#enqueue(async () => {
       const earlier = [this.#loaded, this.#shown] as const;
       this.stop("");
-      [this.#loaded, this.#shown] = [null, null];
+      this.#loaded = null;
+      this.#shown = null;
       let last: Promise<unknown> = this.#answer({ kind: "load", ask: { file } });
       // Once the worker is stopped, every further question fails with the same error as the question that was pending.
       const ask = (kind: QuestionKind, question: object): Promise<unknown> => {

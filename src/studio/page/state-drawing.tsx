@@ -7,7 +7,8 @@ import { shownEventOf } from "./state-table.tsx";
 /** The views that the scenario declares, after the selected event or at the playhead. */
 export const StateDrawing = ({ store }: StoreProps): ComponentChild => {
   const content = useSignal<ComponentChild>(null);
-  const [id, summary] = [shownEventOf(store), store.summary.value];
+  const id = shownEventOf(store);
+  const summary = store.summary.value;
   useEffect(() => {
     if (id === null) return;
     const draw = async (): Promise<ComponentChild> => {

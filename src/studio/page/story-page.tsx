@@ -19,7 +19,8 @@ interface Caption {
 const captionOf = (chapter: Chapter, { view }: RunStore): Caption => {
   const { operations = [], marks = [], linearization = [] } = view.scene.value ?? {};
   const atFault = operations.filter(({ call }) => marks.some(({ event }) => event === call));
-  const [read, write] = [atFault.findLast(({ node }) => node === 0), atFault.findLast(({ node }) => node !== 0)];
+  const read = atFault.findLast(({ node }) => node === 0);
+  const write = atFault.findLast(({ node }) => node !== 0);
   const captions: { readonly [C in Chapter]: Caption } = {
     running: {
       step: 0,

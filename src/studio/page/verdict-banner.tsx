@@ -35,7 +35,8 @@ const minimize = (store: RunStore, violates: string): Promise<void> =>
 
 /** The violation of the present run in a sentence, or the result of a search that found none. */
 export const VerdictBanner = ({ store }: StoreProps): JSX.Element | null => {
-  const [violation, search] = [store.violation.value, store.search.value];
+  const violation = store.violation.value;
+  const search = store.search.value;
   if (violation === undefined)
     return search === null ? null : (
       <p class="banner notice" role="status">

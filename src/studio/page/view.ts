@@ -52,11 +52,9 @@ export class View {
   readonly #chosenPart: Signal<number> = signal(-1);
   /** The part of an example that the playhead is in; -1 if the whole run is shown. */
   readonly part: ReadonlySignal<number> = computed(() => {
-    const [captions, playhead, chosen] = [
-      this.scene.value?.captions ?? [],
-      this.playhead.value,
-      this.#chosenPart.value,
-    ];
+    const captions = this.scene.value?.captions ?? [];
+    const playhead = this.playhead.value;
+    const chosen = this.#chosenPart.value;
     return captions[chosen]?.until === playhead ? chosen : captions.findIndex(({ until }) => until >= playhead);
   });
   /** The last event up to the playhead; undefined if the whole run is shown. */
@@ -154,7 +152,8 @@ export class View {
   }
 
   toggleCut(): void {
-    const [viewport, scene] = [this.viewport.value, this.scene.value!];
+    const viewport = this.viewport.value;
+    const scene = this.scene.value!;
     const middle = Math.floor((viewport.from + Math.min(scene.end, viewport.from + spanOf(viewport))) / 2) + 0.5;
     this.cut.value = this.cut.value === null ? straightCut(scene, middle) : null;
   }

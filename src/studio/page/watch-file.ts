@@ -10,7 +10,9 @@ const lostSentence = "The studio has stopped, so this page no longer follows you
  */
 export const watchFile = async (store: RunStore, known: string, onSave: () => Promise<void>): Promise<void> => {
   const { simulator, error } = store;
-  let [seen, isWorking, isStale] = [known, false, false];
+  let seen = known;
+  let isWorking = false;
+  let isStale = false;
   while (!simulator.isClosed) {
     await new Promise((resolve) => setTimeout(resolve, pollMs));
     const version = await servedVersion();
@@ -21,7 +23,8 @@ export const watchFile = async (store: RunStore, known: string, onSave: () => Pr
     if (!isStale) continue;
     if (store.tasks.value.length > 0) simulator.stop("");
     if (isWorking) continue;
-    [isWorking, isStale] = [true, false];
+    isWorking = true;
+    isStale = false;
     void store.attempt(onSave, "Running the saved file").then(() => {
       isWorking = false;
     });

@@ -51,7 +51,8 @@ export const drawLinks = (ring: Ring, { names, clients, links, lanes }: Cluster)
       // Where there are clients, other links are drawn only once they have carried a message.
       const clientEnds = [from, to].filter((lane) => clients.includes(names[lane]!)).length;
       if (to <= from || (clients.length > 0 && clientEnds !== 1 && !links.includes(`${from} ${to}`))) return [];
-      const [start, end] = [pointOn(ring, from, to, 0, 0), pointOn(ring, from, to, 1, 0)];
+      const start = pointOn(ring, from, to, 0, 0);
+      const end = pointOn(ring, from, to, 1, 0);
       if (one.isCutOff === other.isCutOff) return [line(start, end, { stroke: palette.shade, "stroke-width": 2 })];
       const paint = { stroke: palette.bad, "stroke-linecap": "round" };
       return [
@@ -82,7 +83,8 @@ const isAbove = ({ y }: Position, { height }: Ring): boolean => y < height / 2 -
 
 const captionBoxOf = (place: Position, ring: Ring): Box => {
   const { size, radius } = ring;
-  const [width, height] = [size * (ring.stripHeight > 0 ? 12 : 10), size * 2.4 + ring.stripHeight / 4];
+  const width = size * (ring.stripHeight > 0 ? 12 : 10);
+  const height = size * 2.4 + ring.stripHeight / 4;
   return {
     x: Math.max(0, Math.min(place.x - width / 2, ring.width - width)),
     y: isAbove(place, ring) ? place.y - radius - 11 - height : place.y + radius + 11,
@@ -92,7 +94,8 @@ const captionBoxOf = (place: Position, ring: Ring): Box => {
 };
 
 const drawStrip = (cells: NonNullable<LaneState["strip"]>, { x, y }: Position, ring: Ring): readonly Shape[] => {
-  const [pitch, height] = [ring.size * (ring.width < 520 ? 2.1 : 2.5), ring.stripHeight];
+  const pitch = ring.size * (ring.width < 520 ? 2.1 : 2.5);
+  const height = ring.stripHeight;
   const left = Math.max(1, Math.min(x - (cells.length * pitch) / 2, ring.width - cells.length * pitch));
   const pen = { width: ring.width, size: ring.size - 2, palette };
   if (cells.length === 0) return [text("empty", x, y, { size: pen.size, fill: palette.plain })];
@@ -108,7 +111,8 @@ const drawCaption = (
   name: string,
   { role, isCutOff, strip }: Cluster["lanes"][number],
 ): readonly Shape[] => {
-  const [place, { size }] = [ring.places[lane]!, ring];
+  const place = ring.places[lane]!;
+  const { size } = ring;
   const state = [(role?.text !== ring.scenery.places[lane]!.area && role?.text) || [], isCutOff ? "cut off" : []]
     .flat()
     .join(", ");
@@ -141,11 +145,9 @@ const drawCaption = (
 };
 
 const drawProcess = (ring: Ring, lane: number, cluster: Cluster): Shape => {
-  const [{ role, face, timer, isCutOff }, place, name] = [
-    cluster.lanes[lane]!,
-    ring.places[lane]!,
-    cluster.names[lane]!,
-  ];
+  const { role, face, timer, isCutOff } = cluster.lanes[lane]!;
+  const place = ring.places[lane]!;
+  const name = cluster.names[lane]!;
   const isDown = role?.isDown === true;
   const look = {
     as: ring.scenery.places[lane]!.as ?? (cluster.clients.includes(name) ? "phone" : "server"),
@@ -173,7 +175,8 @@ export const boxesOf = (ring: Ring): readonly Box[] => [
 ];
 
 const boxOf = (content: string, { x, y }: Position, { size, width: most }: Ring): Box => {
-  const [width, height] = [widthOf(content, size - 1) + 10, size + 6];
+  const width = widthOf(content, size - 1) + 10;
+  const height = size + 6;
   return { x: Math.max(0, Math.min(x - width / 2, most - width)), y: y - height / 2, width, height };
 };
 
@@ -206,7 +209,8 @@ export const spacedOut = <One extends Pick<Traveller, "id" | "from" | "to" | "sh
   return travellers
     .toSorted((one, other) => one.share - other.share || other.id - one.id)
     .map((one) => {
-      const [start, end] = [pointOn(ring, one.from, one.to, 0), pointOn(ring, one.from, one.to, 1)];
+      const start = pointOn(ring, one.from, one.to, 0);
+      const end = pointOn(ring, one.from, one.to, 1);
       const rear = rears.get(`${one.from} ${one.to}`) ?? Number.NEGATIVE_INFINITY;
       const share = Math.min(
         1,
@@ -281,7 +285,8 @@ const labelled = (travellers: readonly Traveller[], { beat, clip, selected }: St
 const messageLabelsOf = (ring: Ring, frame: StageFrame, travellers: readonly Traveller[], taken: Box[]) =>
   labelled(travellers, frame).flatMap(({ id, from, to, share, isLost, text: content, tone }) => {
     const { x, y } = pointOn(ring, from, to, share);
-    const [up, aside] = [ring.size + 9, widthOf(content, ring.size - 1) / 2 + 19];
+    const up = ring.size + 9;
+    const aside = widthOf(content, ring.size - 1) / 2 + 19;
     const offsets = [
       [0, -up],
       [0, up],

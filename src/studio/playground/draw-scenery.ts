@@ -7,7 +7,8 @@ import type { Ring } from "./lay-out-ring.ts";
 /** A dashed line with round caps draws a run of dots, so a map is one short path. */
 const drawMap = ({ scenery: { map }, width, height }: Ring): readonly Shape[] => {
   if (map.length === 0) return [];
-  const [across, down] = [width / Math.max(...map.map(({ length }) => length)), height / map.length];
+  const across = width / Math.max(...map.map(({ length }) => length));
+  const down = height / map.length;
   const runs = map.flatMap((row, at) =>
     [...row.matchAll(/#+/g)].map(
       ({ index, 0: dots }) => `M${(index + 0.5) * across} ${(at + 0.5) * down}h${(dots.length - 0.5) * across}`,
@@ -31,10 +32,13 @@ interface Area {
 export const areasOf = ({ scenery, places, radius, size, width, height, stripHeight }: Ring): readonly Area[] =>
   [...new Set(scenery.places.flatMap(({ area }) => area ?? []))].map((name) => {
     const members = places.filter((_, lane) => scenery.places[lane]!.area === name);
-    const [xs, ys] = [members.map(({ x }) => x), members.map(({ y }) => y)];
-    const [aside, caption] = [radius + size, radius + 3.1 * size + stripHeight / 4];
+    const xs = members.map(({ x }) => x);
+    const ys = members.map(({ y }) => y);
+    const aside = radius + size;
+    const caption = radius + 3.1 * size + stripHeight / 4;
     const isAbove = Math.min(...ys) < height / 2 - 1;
-    const [left, right] = [Math.max(1, Math.min(...xs) - aside), Math.min(width - 1, Math.max(...xs) + aside)];
+    const left = Math.max(1, Math.min(...xs) - aside);
+    const right = Math.min(width - 1, Math.max(...xs) + aside);
     const top = Math.max(1, Math.min(...ys) - (isAbove ? caption : aside));
     const bottom = Math.min(height - 1, Math.max(...ys) + (isAbove ? aside : caption));
     const frame: Box = { x: left, y: top, width: right - left, height: bottom - top };

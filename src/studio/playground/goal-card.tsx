@@ -101,7 +101,8 @@ const Task = ({ store, goal }: PlayProps & { readonly goal: ShownGoal }): JSX.El
 };
 
 const Demonstration = ({ store }: PlayProps): JSX.Element => {
-  const [{ captions, untilUs }, goal] = [store.demonstration.value!, store.goal.value!];
+  const { captions, untilUs } = store.demonstration.value!;
+  const goal = store.goal.value!;
   const nowUs = store.playback.nowUs.value;
   const caption = captions.findLast(({ atUs }) => atUs <= nowUs)?.text ?? goal.text;
   return (
@@ -118,7 +119,8 @@ const Demonstration = ({ store }: PlayProps): JSX.Element => {
 };
 
 const Body = ({ store, single }: GoalProps): JSX.Element => {
-  const [goal, standing] = [store.goal.value, store.standing.value];
+  const goal = store.goal.value;
+  const standing = store.standing.value;
   if (goal === undefined) return <p>{store.playground.caption}</p>;
   if (standing !== "open") return <Outcome store={store} goal={goal} standing={standing} single={single} />;
   return store.demonstration.value === undefined ? (

@@ -24,7 +24,8 @@ export const ringOf = (states: readonly { readonly strip?: unknown }[], scenery:
   const radius = size * (lanes > 6 ? 2 : 2.5);
   const angles = Array.from({ length: lanes }, (_, lane) => -Math.PI / 2 - ((lane + 0.5) * 2 * Math.PI) / lanes);
   const spread = (values: readonly number[], middle: number, half: number): readonly number[] => {
-    const [least, most] = [Math.min(...values), Math.max(...values)];
+    const least = Math.min(...values);
+    const most = Math.max(...values);
     return values.map((value) =>
       most - least < 1e-6 ? middle : middle + half * ((2 * (value - least)) / (most - least) - 1),
     );
@@ -49,9 +50,11 @@ export const ringOf = (states: readonly { readonly strip?: unknown }[], scenery:
 
 /** A point on the way from one rim to the other. Each direction has its own side of the link. */
 export const pointOn = ({ places, radius }: Ring, from: number, to: number, share: number, aside = 7): Position => {
-  const [one, other] = [places[from]!, places[to]!];
+  const one = places[from]!;
+  const other = places[to]!;
   const length = Math.hypot(other.x - one.x, other.y - one.y);
-  const [cos, sin] = [(other.x - one.x) / length, (other.y - one.y) / length];
+  const cos = (other.x - one.x) / length;
+  const sin = (other.y - one.y) / length;
   const way = radius + share * (length - 2 * radius);
   return { x: one.x + way * cos - aside * sin, y: one.y + way * sin + aside * cos };
 };

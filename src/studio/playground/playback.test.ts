@@ -20,7 +20,8 @@ it.each([
 ] as const)("%s at triple speed for %i ms (skipping: %s) leads to %i µs", async (pace, realMs, skips, nowUs, after) => {
   const playback = new Playback(async () => clip, session, false);
   await playback.show(session, 0);
-  [playback.pace.value, playback.speed.value] = [pace, 3];
+  playback.pace.value = pace;
+  playback.speed.value = 3;
   playback.advance(realMs, skips);
   const seen = [playback.nowUs, playback.endUs, playback.pace, playback.isAtEnd].map(({ value }) => value);
   expect(seen).toEqual([nowUs, nowUs, after, nowUs === 9_000]);

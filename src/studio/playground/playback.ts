@@ -8,8 +8,13 @@ export type FetchClip = (session: Session, fromUs: number, isStill: boolean) => 
 type Pace = "paused" | "action" | "step" | "playing";
 
 const clipsAheadMax = 4;
-/** Real milliseconds: for an action, for one in a demonstration, for a step, and at most for a gap without messages. */
-const [actionMs, shownActionMs, stepMs, gapMsMax] = [650, 1300, 600, 4000];
+/** How long an action plays. All these times are real, not virtual. */
+const actionMs = 650;
+/** How long an action of a demonstration plays. */
+const shownActionMs = 1300;
+const stepMs = 600;
+/** The limit for a gap without messages. */
+const gapMsMax = 4000;
 
 /** The playhead of a session. It fetches the clips ahead of itself. */
 export class Playback {
@@ -65,7 +70,9 @@ export class Playback {
       this.error.value = clip instanceof Error ? clip.message : "";
       if (clip instanceof Error) return;
       if (session !== this.session.value) this.endUs.value = clip.fromUs;
-      [this.session.value, this.#clips.value, this.nowUs.value] = [session, [clip], clip.fromUs];
+      this.session.value = session;
+      this.#clips.value = [clip];
+      this.nowUs.value = clip.fromUs;
       if (isJump) this.judgement.value = clip.judgement;
       this.jumps += Number(isJump);
     });
@@ -89,12 +96,15 @@ export class Playback {
       this.#clips.value = this.#clips.value.slice(1);
       void this.#fetchAhead();
     }
-    const [clip, now, pace] = [this.clip.value!, this.nowUs.value, this.pace.value];
+    const clip = this.clip.value!;
+    const now = this.nowUs.value;
+    const pace = this.pace.value;
     const stopUs = this.#stopUs(clip);
     const wantedUs = skips && pace !== "playing" ? stopUs : now + realMs * this.#rate(clip);
     const next = Math.max(now, Math.min(wantedUs, stopUs, clip.untilUs));
     batch(() => {
-      [this.nowUs.value, this.endUs.value] = [next, Math.max(next, this.endUs.value)];
+      this.nowUs.value = next;
+      this.endUs.value = Math.max(next, this.endUs.value);
       if (next >= stopUs || (this.isAtEnd.value && pace !== "playing")) this.pace.value = "paused";
       if (this.pausesAtUs !== undefined && next >= this.pausesAtUs) this.pausesAtUs = undefined;
       if (next >= clip.untilUs) this.judgement.value = clip.judgement;
@@ -116,7 +126,9 @@ export class Playback {
   /** Virtual microseconds in a real millisecond. */
   #rate(clip: Clip): number {
     const { board, moments, fromUs, untilUs } = clip;
-    const [now, pace, isShown] = [this.nowUs.value, this.pace.value, this.showsUntilUs !== undefined];
+    const now = this.nowUs.value;
+    const pace = this.pace.value;
+    const isShown = this.showsUntilUs !== undefined;
     if (pace === "action") return board.tickUs / actionMs;
     if (isShown && now < this.#actionEndUs(clip)) return (this.speed.value * board.tickUs) / shownActionMs;
     const lastUs = Math.max(fromUs, moments.findLast(({ atUs }) => atUs <= now)?.atUs ?? 0);
@@ -131,7 +143,8 @@ export class Playback {
     if (this.#isFetching) return;
     this.#isFetching = true;
     for (;;) {
-      const [clips, version] = [this.#clips.value, this.#version];
+      const clips = this.#clips.value;
+      const version = this.#version;
       const last = clips.at(-1);
       if (
         last === undefined ||

@@ -98,7 +98,8 @@ export class PlaygroundStore {
 
   /** Starts with the session of a link, or afresh if there is none or it is damaged. */
   async open(link: string): Promise<void> {
-    const [fresh, linked] = [freshSession(this.#openGoal), parseSession(link)];
+    const fresh = freshSession(this.#openGoal);
+    const linked = parseSession(link);
     if (linked !== undefined && (await this.playback.show(this.#borrow(linked.session), linked.atUs))) return;
     // A goal that the student has chosen meanwhile takes the place of the link.
     if (linked !== undefined && this.playback.error.value === "") return;
@@ -173,7 +174,8 @@ export class PlaygroundStore {
   async #act({ verb, target, option }: Omit<Action, "atUs">): Promise<void> {
     const { playback } = this;
     await playback.finishAction();
-    const [session, endUs] = [playback.session.value, playback.endUs.value];
+    const session = playback.session.value;
+    const endUs = playback.endUs.value;
     const earlier = session.actions.filter(({ atUs }) => atUs <= playback.nowUs.value + 1);
     const nowUs = Math.max(Math.floor(playback.nowUs.value), earlier.at(-1)?.atUs ?? 0);
     const actions = [...earlier, { verb, target, option, atUs: nowUs + 1 }];
@@ -207,7 +209,8 @@ export class PlaygroundStore {
   async seek(atUs: number): Promise<void> {
     const { playback } = this;
     const isSeeking = this.#wantedUs !== undefined;
-    [this.#wantedUs, playback.pace.value] = [atUs, "paused"];
+    this.#wantedUs = atUs;
+    playback.pace.value = "paused";
     this.select(undefined);
     if (isSeeking) return;
     for (let shownUs = -1; shownUs !== this.#wantedUs; ) {
@@ -227,7 +230,8 @@ export class PlaygroundStore {
 
   step(): void {
     this.select(undefined);
-    [this.notice.value, this.playback.pace.value] = ["", "step"];
+    this.notice.value = "";
+    this.playback.pace.value = "step";
   }
 
   async demonstrate(): Promise<void> {
@@ -238,8 +242,10 @@ export class PlaygroundStore {
     if (shown instanceof Error || goal !== this.goal.value || playback.isBusy.value) return;
     await this.#start(this.#borrow(shown.session));
     if (playback.session.value !== shown.session) return;
-    [this.demonstration.value, playback.showsUntilUs] = [shown, shown.untilUs];
-    [playback.endUs.value, playback.pace.value] = [shown.untilUs, "playing"];
+    this.demonstration.value = shown;
+    playback.showsUntilUs = shown.untilUs;
+    playback.endUs.value = shown.untilUs;
+    playback.pace.value = "playing";
   }
 
   /** The student says that the goal can't be reached, and is right. */
@@ -274,7 +280,9 @@ export class PlaygroundStore {
     this.select(undefined);
     this.#endDemonstration();
     this.playback.judgement.value = undefined;
-    [this.standing.value, this.notice.value, this.playback.pace.value] = ["open", "", "paused"];
+    this.standing.value = "open";
+    this.notice.value = "";
+    this.playback.pace.value = "paused";
   }
 
   #remember(earlier: Earlier): void {
@@ -282,7 +290,8 @@ export class PlaygroundStore {
   }
 
   #endDemonstration(): void {
-    [this.demonstration.value, this.playback.showsUntilUs] = [undefined, undefined];
+    this.demonstration.value = undefined;
+    this.playback.showsUntilUs = undefined;
   }
 
   #borrow(session: Session): Session {

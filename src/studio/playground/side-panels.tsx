@@ -13,7 +13,8 @@ export const LiveViews = ({
   scale,
 }: PlayProps & { readonly scale: number }): JSX.Element | null => {
   const around = useComputed(() => {
-    const [{ beats = [], moments = [] } = {}, beat] = [playback.clip.value, playback.beat.value];
+    const { beats = [], moments = [] } = playback.clip.value ?? {};
+    const beat = playback.beat.value;
     const momentUs = moments.findLast(({ atUs }) => atUs <= beat!.atUs)?.atUs ?? 0;
     const before = beats.findLast((one) => one.isInstant && one.atUs < momentUs) ?? beats[0];
     return { beat, before, next: beats[beats.indexOf(beat!) + 1] };
@@ -114,10 +115,8 @@ export const Settings = ({ store }: PlayProps): JSX.Element | null => {
   const values: Parameters = JSON.parse(text.value);
   const isOpen = ({ name }: Setting): boolean => goal?.unlocks.includes(name) ?? true;
   const { settings } = store.playground;
-  const [open, fixed] = [
-    settings.filter(isOpen),
-    settings.filter((one) => !isOpen(one) && goal!.sets.includes(one.name)),
-  ];
+  const open = settings.filter(isOpen);
+  const fixed = settings.filter((one) => !isOpen(one) && goal!.sets.includes(one.name));
   if (open.length + fixed.length === 0 || text.value === "{}") return null;
   return (
     <fieldset class={goal === undefined ? "card knobs" : "card knobs of-goal"} aria-label="Settings">

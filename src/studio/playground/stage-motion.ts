@@ -19,7 +19,8 @@ export interface Traveller extends Flight {
 }
 
 /** A new message moves this far at once, so that it can be seen and touched while time stands still. */
-const [headStart, headStartMs] = [0.26, 350];
+const headStart = 0.26;
+const headStartMs = 350;
 const scrollMs = 120;
 /** For how many seconds of the run a cross marks a lost message. */
 const lostSeconds = 1.2;
@@ -39,12 +40,10 @@ export class StageMotion {
   frame(realMs: number, jumps: number, isReduced: boolean): void {
     if (jumps !== this.#jumps) this.#bornMs.clear();
     this.#skips = isReduced || jumps !== this.#jumps;
-    [this.#passedMs, this.#realMs, this.#jumps, this.isMoving] = [
-      Math.min(50, realMs - this.#realMs),
-      realMs,
-      jumps,
-      false,
-    ];
+    this.#passedMs = Math.min(50, realMs - this.#realMs);
+    this.#realMs = realMs;
+    this.#jumps = jumps;
+    this.isMoving = false;
   }
 
   /** The messages in transit, and those that were just lost. */

@@ -69,7 +69,9 @@ const Spots = ({
   scale,
 }: PlayProps & { readonly drawing: StageDrawing; readonly scale: number }): JSX.Element => {
   const { playback, selected } = store;
-  const [clip, beat, subject] = [playback.clip.value!, playback.beat.value!, selected.value];
+  const clip = playback.clip.value!;
+  const beat = playback.beat.value!;
+  const subject = selected.value;
   return (
     <>
       {drawing.spots.map((spot) => (
@@ -110,7 +112,10 @@ export const Stage = ({
     const frame = motion.isMoving ? requestAnimationFrame(() => frames.value++) : 0;
     return () => cancelAnimationFrame(frame);
   });
-  const [clip, beat, nowUs, subject] = [playback.clip.value, playback.beat.value, playback.nowUs.value, selected.value];
+  const clip = playback.clip.value;
+  const beat = playback.beat.value;
+  const nowUs = playback.nowUs.value;
+  const subject = selected.value;
   if (clip === undefined || beat === undefined || width === 0)
     return (
       <div ref={element} class="stage is-loading" style={{ height: `${height}px` }}>

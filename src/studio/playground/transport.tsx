@@ -55,7 +55,8 @@ export const Requests = ({ store }: PlayProps): JSX.Element => {
 const adviceOf = ({ playback, standing, goal, demonstration }: PlayProps["store"]): string => {
   const { beat, pace, isAtEnd, session } = playback;
   if (beat.value === undefined || standing.value !== "open" || demonstration.value !== undefined) return "";
-  const [{ messages, lanes }, moves] = [beat.value, session.value.actions.length];
+  const { messages, lanes } = beat.value;
+  const moves = session.value.actions.length;
   const offers = (verb: Offer["verb"], all: readonly { readonly offers: readonly Offer[] }[]): boolean =>
     all.some((one) => one.offers.some((offer) => offer.verb === verb && offer.whyNot === ""));
   if (isAtEnd.value && goal.value !== undefined && moves > 0)

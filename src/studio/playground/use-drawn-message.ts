@@ -54,7 +54,8 @@ export const useDrawnMessage = (store: PlaygroundStore): DrawnMessage => {
         if ((event.target as Element).closest(".action-menu") === null) stroke.value = [pointOf(event)];
       },
       onPointerMove: (event) => {
-        const [[start, last] = [], now] = [stroke.value, pointOf(event)];
+        const [start, last] = stroke.value ?? [];
+        const now = pointOf(event);
         if (start === undefined || event.buttons === 0) return;
         if (last === undefined && Math.hypot(now[0] - start[0], now[1] - start[1]) < lengthMin) return;
         // From now on, the button under the pointer gets no click.

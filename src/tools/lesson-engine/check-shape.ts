@@ -20,11 +20,13 @@ const meantBy = (name: string, names: readonly string[]): string =>
 /** Throws `UsageError` if a field is missing, unknown or of another type. */
 export const checkShape = (value: unknown, shape: { readonly [name: string]: string }, place: string): void => {
   refuseUnless(typeOf(value) === "object", place, `it must be an object, not ${typeOf(value)}`);
-  const [fields, names] = [value as { readonly [name: string]: unknown }, Object.keys(shape)];
+  const fields = value as { readonly [name: string]: unknown };
+  const names = Object.keys(shape);
   for (const name of Object.keys(fields).filter((one) => !names.includes(one)))
     refuseUnless(false, place, `the field "${name}" is unknown. Use ${meantBy(name, names)}`);
   for (const [name, type] of Object.entries(shape)) {
-    const [wanted, actual] = [type.replace("?", ""), typeOf(fields[name])];
+    const wanted = type.replace("?", "");
+    const actual = typeOf(fields[name]);
     const isRight = actual === wanted || (actual === "undefined" && type.endsWith("?"));
     refuseUnless(isRight, place, `the field "${name}" must be of the type ${wanted}, not ${actual}`);
   }

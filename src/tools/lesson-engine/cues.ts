@@ -35,8 +35,10 @@ interface Span {
   readonly done: number;
 }
 
-/** A dot appears this many rows before its own, and a message can be seen this many after its send. */
-const [dotRows, arrowRows] = [0.2, 0.3];
+/** A dot appears this many rows before its own. */
+const dotRows = 0.2;
+/** A message can be seen this many rows after its send. */
+const arrowRows = 0.3;
 
 const spansOf = (mark: Arrow | Point, startRow: number): readonly Span[] => {
   if ("row" in mark) return [{ hidden: mark.row - dotRows, seen: mark.row, done: mark.row }];
@@ -89,7 +91,8 @@ const rowOf = ({ seen, done }: Passage, later: readonly Passage[]): number =>
 export const cuesOf = (frame: Frame): readonly Cue[] => {
   const endRow = frame.figure.rows - 1;
   if (frame.play !== undefined) return [{ told: frame.caption, afterword: [], row: endRow }];
-  const [passages, tasks] = [passagesOf(frame), [...frame.tasks]];
+  const passages = passagesOf(frame);
+  const tasks = [...frame.tasks];
   const cues: Cue[] = [];
   /** A task ends the latest cue, or gets a cue without words. */
   const addTasksBefore = (row: number): void => {

@@ -212,7 +212,8 @@ export interface LaidOut {
 export const layOutFigure = (picture: Picture, start: Snapshot, progress: Progress, firstMove: number): LaidOut => {
   const { snapshot: last, result } = progress.run;
   const builder = new FigureBuilder(labellerOf(picture, viewOf(result.trace!)), last, picture.msPerRow);
-  const [sends, byMove] = [sendsOf(last), eventsByMove(progress)];
+  const sends = sendsOf(last);
+  const byMove = eventsByMove(progress);
   const boots = withoutLosses(progress).filter(({ at }) => at < 1);
   const moments: Moment[] = [{ row: -1, snapshot: start, events: [], ended: [] }];
   const add = ({ move, lost, snapshot }: MadeMove, events: readonly TraceEvent[], isCurrent: boolean): void => {
@@ -229,7 +230,8 @@ export const layOutFigure = (picture: Picture, start: Snapshot, progress: Progre
   builder.addInputs(boots, 0, firstMove === 0);
   for (const [index, made] of progress.made.slice(0, firstMove).entries()) add(made, byMove[index]!, false);
   const firstRow = firstMove === 0 ? 0 : builder.rows - (picture.msPerRow === undefined ? 0 : 1);
-  const [earlier, opening] = [moments.length, { ...moments.at(-1)!, row: firstMove === 0 ? -1 : builder.rows - 1 }];
+  const earlier = moments.length;
+  const opening = { ...moments.at(-1)!, row: firstMove === 0 ? -1 : builder.rows - 1 };
   for (const [index, made] of progress.made.slice(firstMove).entries()) add(made, byMove[firstMove + index]!, true);
   builder.endPending();
   const { rows, arrows, points, summaries, times } = builder;

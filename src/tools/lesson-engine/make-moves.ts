@@ -91,7 +91,8 @@ const withInputs = (prepared: Prepared, run: ScriptedRun, move: Extract<Move, { 
 const withLoss = (prepared: Prepared, before: ScriptedRun, messages: Messages): Effect => {
   const wanted = onTheirWay(messages, before);
   if (wanted.length === 0) throw noSuchMessage(messages, before);
-  const [ms, isReliable] = [nextMsOf(before), prepared.model.network === "reliable"];
+  const ms = nextMsOf(before);
+  const isReliable = prepared.model.network === "reliable";
   const messagesLost = wanted.map(({ item: { from, to, order } }) => [from, to, order] as const);
   const decisions = (isReliable ? lossesWithSender : losses)(before.snapshot.names.length, ...messagesLost);
   const run = extended(prepared, before, isReliable ? wanted.map(({ step }) => ({ ...step, ms })) : [], decisions, ms);

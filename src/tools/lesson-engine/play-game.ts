@@ -25,11 +25,13 @@ export const playGame = (
   chosen: readonly string[],
 ): PlayedGame => {
   if (chosen.length > turnsMax) throw new UsageError(`a game must end within ${turnsMax} turns`);
-  let [previous, last] = [opening, opening];
+  let previous = opening;
+  let last = opening;
   for (const [at, text] of chosen.entries()) {
     const option = game.turn(last.run.snapshot, chosen.slice(0, at))?.options.find((one) => one.text === text);
     if (option === undefined) throw new UsageError(`turn ${at + 1} of the game has no option "${text}"`);
-    [previous, last] = [last, makeMoves(last, option.moves)];
+    previous = last;
+    last = makeMoves(last, option.moves);
   }
   const turn = game.turn(last.run.snapshot, chosen);
   const played = { chosen, solution: game.solution };

@@ -23,8 +23,12 @@ const isTurn = (moment: Moment): moment is Turn => Object(moment.move).task !== 
 /** A verb with the id of a lane or a message. */
 type Act = readonly [verb: TaskVerb, id: string];
 
-/** The picture waits this many rows before an event, after the send of a lost message, or at this share of a way. */
-const [leadRows, flightRows, flightShare] = [0.4, 0.7, 0.4];
+/** The picture waits for the student this many rows before an event. */
+const leadRows = 0.4;
+/** For a drop, it waits this many rows after the send. */
+const flightRows = 0.7;
+/** For a delivery, it waits when the message has made this share of its way. */
+const flightShare = 0.4;
 
 const needsButton = (): never => {
   throw new UsageError("the page has no button for this move of the student: give its task `at` and `button`");
@@ -97,7 +101,8 @@ const laneCandidates = (
   { lanes }: Figure,
   { picture, prepared }: TaskStage,
 ): readonly Candidate[] => {
-  const [{ snapshot }, inputs] = [before, move.kind === "inputs" && move.task.at === undefined ? move.inputs : []];
+  const { snapshot } = before;
+  const inputs = move.kind === "inputs" && move.task.at === undefined ? move.inputs : [];
   const timers = snapshot.timers.filter(({ name }) => inputs.some((one) => one.kind === "timer" && one.timer === name));
   const { button, replies = {} } = move.task;
   const requestAt = (lane: string): readonly TaskVerb[] =>

@@ -26,7 +26,9 @@ import { twoCasesSketch } from "./two-cases.picture.ts";
 
 type Order = (typeof orders)[number];
 
-const [ann, bob, cem] = [1, 2, 3];
+const ann = 1;
+const bob = 2;
+const cem = 3;
 const sameOrder: LessonProperty = {
   id: "IC1",
   name: "All loyal lieutenants do the same",

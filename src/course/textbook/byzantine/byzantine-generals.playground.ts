@@ -13,7 +13,8 @@ import { cellOf, decisionOf, heardBy, names, toneOf, votesFace, votesView } from
 import { commander, orders } from "./council.setup.ts";
 import type { Oral } from "./oral-messages.ts";
 
-const [loyal, disloyal] = ["loyal", "a traitor"];
+const loyal = "loyal";
+const disloyal = "a traitor";
 
 /** Among more generals than this, the reports of all to all would hide each other. */
 const fullyDrawnMax = 4;
@@ -146,7 +147,8 @@ export const byzantineGeneralsPlayground: Playground = {
     { kind: "rule", name: "reports", text: "Lieutenants report to each other" },
   ],
   run: (values) => {
-    const [n, f] = [Number(values["generals"]), Number(values["traitors"])];
+    const n = Number(values["generals"]);
+    const f = Number(values["traitors"]);
     const traitors = [...(values["commander"] === loyal ? [] : [commander]), n - 1, n - 2].slice(0, f);
     return {
       parameters: { n, f, m: values["reports"] ? 1 : 0 },

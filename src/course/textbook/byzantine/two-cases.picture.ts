@@ -23,7 +23,8 @@ const caseOf = (snapshot: Snapshot, at: number): readonly Mark[] => {
   const left = 172 * at;
   const generals = corners.flatMap(([x, y], node): readonly Mark[] => {
     const isLiar = isTraitor(node, snapshot.events);
-    const [text, tone] = [names[node]!, isLiar ? "bad" : "plain"] as const;
+    const text = names[node]!;
+    const tone = isLiar ? "bad" : "plain";
     const mood = node === ann && decisionOf(ann, snapshot) !== undefined ? "puzzled" : "glad";
     return [
       { kind: "character", as: "general", x: left + x, y, width: 38, tone, mood, ...(isLiar && { text: "traitor" }) },
@@ -34,8 +35,10 @@ const caseOf = (snapshot: Snapshot, at: number): readonly Mark[] => {
     ({ fate, send }) => fate === "delivered" && `${send.node} ${send.peer}` in ways,
   );
   const arrows = arrived.flatMap(({ send }): readonly Mark[] => {
-    const [[x1, y1, x2, y2], text] = [ways[`${send.node} ${send.peer}`]!, (send.data as Oral<string>).value];
-    const [tone, label] = [toneOf(text), { x: left + (x1 + x2) / 2, y: (y1 + y2) / 2, width: 48, height: 16, text }];
+    const [x1, y1, x2, y2] = ways[`${send.node} ${send.peer}`]!;
+    const text = (send.data as Oral<string>).value;
+    const tone = toneOf(text);
+    const label = { x: left + (x1 + x2) / 2, y: (y1 + y2) / 2, width: 48, height: 16, text };
     return [
       {
         kind: "line",
@@ -49,7 +52,8 @@ const caseOf = (snapshot: Snapshot, at: number): readonly Mark[] => {
       { kind: "box", ...label, tone, ...(send.peer === ann && { fill: "solid" }) },
     ];
   });
-  const [decision, seen] = [decisionOf(ann, snapshot), arrived.filter(({ send }) => send.peer === ann)];
+  const decision = decisionOf(ann, snapshot);
+  const seen = arrived.filter(({ send }) => send.peer === ann);
   const votes = seen.map(({ send }) => (send.data as Oral<string>).value).join(", ");
   return [
     { kind: "text", x: left + 84, y: 7, text: `case ${at + 1}`, isBold: true },

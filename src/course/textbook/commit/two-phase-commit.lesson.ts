@@ -26,7 +26,9 @@ import { twoPhaseCommitPlayground } from "./two-phase-commit.playground.ts";
 import { cooperativeTerminationScenario, twoPhaseCommitScenario } from "./two-phase-commit.scenario.ts";
 
 const partitionBlocks = "A partition would block bank B too, while it lasts. Here, use a crash.";
-const [coordinator, A, B] = ["coordinator", "participant 1", "participant 2"];
+const coordinator = "coordinator";
+const A = "participant 1";
+const B = "participant 2";
 const parameters = { transactions: 1, nonBlocking: true };
 const nonBlocking: LessonProperty = {
   id: "NBAC1",
@@ -215,7 +217,9 @@ const recovery: readonly LessonStep[] = [
   },
 ];
 
-const [leader, second, third] = ["acceptor 1", "acceptor 2", "acceptor 3"];
+const leader = "acceptor 1";
+const second = "acceptor 2";
+const third = "acceptor 3";
 const survivors = [second, third];
 const paxosPhase = [allArrive({ from: second, to: survivors }), allArrive({ from: survivors, to: second })];
 const votesAreStored = [

@@ -53,8 +53,10 @@ const padlock = (x: number, y: number): readonly Mark[] => [
 ];
 
 const bankMarks = (bank: number, snapshot: Snapshot): readonly Mark[] => {
-  const [side, phase] = [2 * bank - 3, phaseOf(bank, snapshot)];
-  const [x, { vote, outcome, locks }] = [170 + 100 * side, participantColumn(snapshot, 1, bank)];
+  const side = 2 * bank - 3;
+  const phase = phaseOf(bank, snapshot);
+  const x = 170 + 100 * side;
+  const { vote, outcome, locks } = participantColumn(snapshot, 1, bank);
   const mood = snapshot.isUp(bank) ? (phase === "ready" ? "puzzled" : "glad") : "crashed";
   const facts = [{ ...vote, text: `voted ${vote.text}` }, outcome].filter(({ text }) => !text.endsWith("–"));
   return [
@@ -75,7 +77,8 @@ const bankMarks = (bank: number, snapshot: Snapshot): readonly Mark[] => {
 };
 
 const transferSketch = (snapshot: Snapshot): Omit<Sketch, "kind"> => {
-  const [decision, total] = [decisionOf(snapshot), totalOf(snapshot)];
+  const decision = decisionOf(snapshot);
+  const total = totalOf(snapshot);
   const wordsOf = (bank: number): string => {
     const { vote, outcome, locks } = participantColumn(snapshot, 1, bank);
     return `${lanes[bank]}: ${balanceOf(bank, snapshot).text}, vote ${vote.text}, outcome ${outcome.text}, locks ${locks.text}.`;

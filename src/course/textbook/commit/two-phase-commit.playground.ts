@@ -3,8 +3,11 @@ import type { Snapshot } from "../../../tools/simulator/index.ts";
 import { balanceOf, banks, decisionOf, phaseOf, twoPhaseCommitPicture } from "./two-phase-commit.picture.ts";
 import { cooperativeTerminationScenario, twoPhaseCommitScenario } from "./two-phase-commit.scenario.ts";
 
-const [coordinator, A, B] = ["coordinator", "bank A", "bank B"];
-const [onlyCoordinator, alsoBank] = ["only the coordinator", "the other bank too"];
+const coordinator = "coordinator";
+const A = "bank A";
+const B = "bank B";
+const onlyCoordinator = "only the coordinator";
+const alsoBank = "the other bank too";
 
 /** The known bugs are listed under the plain scenario, and change the cooperative one in the same way. */
 const cooperative = { ...twoPhaseCommitScenario, setup: cooperativeTerminationScenario.setup };

@@ -17,7 +17,8 @@ import { cartPicture, counterPicture, registerPicture } from "./eventual-consist
 import { cartScenario, eventualConsistencyPlayground, staysRemoved } from "./eventual-consistency.playground.ts";
 import { counterScenario, lastWriterWinsScenario } from "./state-based.scenario.ts";
 
-const [oslo, lima] = ["p0", "p1"];
+const oslo = "p0";
+const lima = "p1";
 
 const gossips = (from: string, to: string) => [fires(from, "gossip"), arrives(from, to)];
 

@@ -48,7 +48,8 @@ const lastMerge = ({ events }: Snapshot): readonly StateView[] => {
   const at = events.findLastIndex(({ kind }) => kind === "deliver");
   if (at < 0) return [];
   const { node = 0, data } = events[at]!;
-  const [own, received] = [countsBefore(node, events.slice(0, at)), (data as Gossip<Counts>).state];
+  const own = countsBefore(node, events.slice(0, at));
+  const received = (data as Gossip<Counts>).state;
   const lines = cities.map((city, of) => {
     const counts = [own[of] ?? 0, received[of] ?? 0];
     return { text: `likes in ${city}: max(${counts.join(", ")}) = ${Math.max(...counts)}`, tone: hueOf(of + 1) };

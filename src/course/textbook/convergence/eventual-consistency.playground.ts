@@ -20,8 +20,11 @@ import { cities } from "./replicas.picture.ts";
 import type { StateBasedType } from "./replicated-data.ts";
 import { counterScenario, observedRemoveScenario, replicas } from "./state-based.scenario.ts";
 
-const [byMaximum, byTimestamp, bySum] = ["maximum of each count", "last writer wins", "sum of each count"];
-const [byUnion, byTombstones] = ["union of two carts", "union, with tombstones"];
+const byMaximum = "maximum of each count";
+const byTimestamp = "last writer wins";
+const bySum = "sum of each count";
+const byUnion = "union of two carts";
+const byTombstones = "union, with tombstones";
 
 const numberOfLikes: ReplicatedSpecification = {
   text: "the number of likes",

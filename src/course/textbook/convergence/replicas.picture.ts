@@ -31,7 +31,8 @@ const sketchOf =
     const isWrong = (node: number): boolean =>
       snapshot.events.some((one) => one.node === node && one.kind === "answer" && snapshot.atFault.has(one.id));
     const marks = sides.flatMap(({ shows, marks: rows }, node): readonly Mark[] => {
-      const [x, tone] = [xs[node]!, isWrong(node) ? "bad" : hueOf(node + 1)];
+      const x = xs[node]!;
+      const tone = isWrong(node) ? "bad" : hueOf(node + 1);
       return [
         { kind: "text", x, y: 8, text: cities[node]!, isBold: true, tone: hueOf(node + 1) },
         {

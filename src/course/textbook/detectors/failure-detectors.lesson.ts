@@ -105,8 +105,9 @@ const mistake: readonly LessonStep[] = [
 ];
 
 const tail = roundsOf(longTailMs);
-/** The seventh round up to the late pong of the sixth, and its rest. */
-const [untilLatePong, restOfRound] = [tail[6]!.slice(0, 4), tail[6]!.slice(4)];
+/** The seventh round, up to the late pong of the sixth. */
+const untilLatePong = tail[6]!.slice(0, 4);
+const restOfRound = tail[6]!.slice(4);
 const fewRounds = (from: number, to: number) => summary(`Rounds ${from} to ${to}`, ...tail.slice(from - 1, to).flat());
 
 const distribution: LessonStep = {

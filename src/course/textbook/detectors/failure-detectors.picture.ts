@@ -23,7 +23,8 @@ export const completeness: LessonProperty = {
   pending: "B has crashed, but A has not noticed yet.",
 };
 
-const [watcher, watched] = [0, 1];
+const watcher = 0;
+const watched = 1;
 
 const reports: { readonly [indication: string]: EventLabel } = {
   crash: { text: "declares B crashed", tone: "purple" },

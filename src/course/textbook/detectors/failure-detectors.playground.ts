@@ -20,15 +20,16 @@ import { isPing, roundTripsSketch, timeoutOf } from "./round-trips.picture.ts";
 import { costsOf, numberOf, pongsIn, tradeOffView } from "./trade-off.picture.ts";
 import { watching } from "./watching.setup.ts";
 
-const [a, b] = [0, 1];
+const a = 0;
+const b = 1;
 const boundMs = 20;
-const [unbounded, bounded, varying, tailed] = [
-  "have no bound",
-  `never exceed ${boundMs} ms`,
-  "vary from ping to ping",
-  "have a long tail",
-] as const;
-const [final, fixed, adaptive] = ["declares B crashed", "suspects B", "suspects B, and adapts"] as const;
+const unbounded = "have no bound";
+const bounded = `never exceed ${boundMs} ms` as const;
+const varying = "vary from ping to ping";
+const tailed = "have a long tail";
+const final = "declares B crashed";
+const fixed = "suspects B";
+const adaptive = "suspects B, and adapts";
 
 /** How long successive pings wait in a queue. Every attempt meets the same delays, so timeouts can be compared. */
 const queueMs = [0, 20, 10, 40, 4, 8, 30, 2, 60, 12, 6];

@@ -4,7 +4,8 @@ import { type Mark, type Sketch, sketchWidth } from "../../../tools/lesson-engin
 import type { Snapshot } from "../../../tools/simulator/index.ts";
 import { opinionOf } from "./detectors.views.ts";
 
-const [watcher, watched] = [0, 1];
+const watcher = 0;
+const watched = 1;
 
 export const isPing = ({ kind, node, peer, data }: TraceEvent): boolean =>
   kind === "send" && node === watcher && peer === watched && data === "request";
@@ -41,14 +42,18 @@ const roundTripsOf = ({ events }: Snapshot): { readonly ms: readonly number[]; r
   return { ms, ...(oldest && isPing(oldest) && { waitingSince: oldest.at }) };
 };
 
-const [left, right, top, floorY, barY, binMs] = [10, sketchWidth - 14, 40, 128, 157, 5];
+const left = 10;
+const right = sketchWidth - 14;
+const top = 40;
+const floorY = 128;
+const barY = 157;
+const binMs = 5;
 
 const beliefMarks = (snapshot: Snapshot): readonly Mark[] => {
-  const [{ text, tone = "plain" }, isUp] = [opinionOf(watcher, watched, snapshot), snapshot.isUp(watched)];
-  const [words, character] = [
-    { kind: "text", y: 15, size: 11 },
-    { kind: "character", as: "server", y: 15, width: 28 },
-  ] as const;
+  const { text, tone = "plain" } = opinionOf(watcher, watched, snapshot);
+  const isUp = snapshot.isUp(watched);
+  const words = { kind: "text", y: 15, size: 11 } as const;
+  const character = { kind: "character", as: "server", y: 15, width: 28 } as const;
   return [
     { ...character, x: 16, mood: text === "alive" ? "glad" : "puzzled", tone },
     {
@@ -103,15 +108,18 @@ const waitMarks = (sinceMs: number, nowMs: number, timeoutMs: number, xOf: Scale
 
 /** The axis reaches `axisMs`, or a multiple of it if the timeout has grown beyond that. */
 export const roundTripsSketch = (snapshot: Snapshot, axisMs: number): Omit<Sketch, "kind"> => {
-  const [{ ms, waitingSince }, timeoutMs] = [roundTripsOf(snapshot), timeoutOf(snapshot)];
+  const { ms, waitingSince } = roundTripsOf(snapshot);
+  const timeoutMs = timeoutOf(snapshot);
   const endMs = axisMs * Math.max(1, Math.ceil(timeoutMs / axisMs));
   const xOf: Scale = (one) => left + ((right - left) * Math.min(one, endMs)) / endMs;
-  const [cut, late] = [xOf(timeoutMs), ms.filter((one) => one > timeoutMs).length];
+  const cut = xOf(timeoutMs);
+  const late = ms.filter((one) => one > timeoutMs).length;
   const label = { kind: "text", size: 10.5, isBold: true, anchor: "end" } as const;
   const beside = cut > 110 ? { x: cut - 5 } : ({ x: cut + 5, anchor: "start" } as const);
   const tail = { x: (cut + right) / 2, y: (top + floorY) / 2, width: right - cut, height: floorY - top, radius: 0 };
   const counted = `${snapshot.events.length > recentEventsMax ? "the last " : ""}${ms.length}`;
-  const [lateText, tone] = [`late: ${late} of ${counted}`, late > 0 ? "bad" : "plain"] as const;
+  const lateText = `late: ${late} of ${counted}`;
+  const tone = late > 0 ? "bad" : "plain";
   return {
     title: "Round trips: each block is one pong",
     words: `The timeout is ${timeoutMs} ms, ${lateText}. For A, B is ${opinionOf(watcher, watched, snapshot).text}.`,

@@ -26,7 +26,9 @@ const looks = {
 } as const;
 
 const tileOf = (belief: Belief, at: number, standing: keyof typeof looks): readonly Mark[] => {
-  const [x, y, { tone, note }] = [at % 2 === 0 ? 84 : 256, 17 + 36 * Math.floor(at / 2), looks[standing]];
+  const x = at % 2 === 0 ? 84 : 256;
+  const y = 17 + 36 * Math.floor(at / 2);
+  const { tone, note } = looks[standing];
   const isFalse = standing === "refuted" || standing === "mended";
   const text = standing === "mended" ? `false, so ${remedies[belief]}` : note;
   return [

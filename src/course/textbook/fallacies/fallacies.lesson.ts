@@ -66,7 +66,8 @@ const placed = (picture: Picture, spots: { readonly [lane: string]: Spot }): Pic
 });
 
 const orders = calls("shop", "send", 1, "order 1");
-const [orderArrival, ackArrival] = [arrives("shop", "warehouse"), arrives("warehouse", "shop")];
+const orderArrival = arrives("shop", "warehouse");
+const ackArrival = arrives("warehouse", "shop");
 const retransmits = fires("shop", "retransmit");
 const dropsOrder = (text: string): Move =>
   byStudent(loses("shop", "warehouse"), {
@@ -301,7 +302,8 @@ const thursday = breakAndFix(
   },
 );
 
-const [ann, cem] = ["admin 1", "admin 2"];
+const ann = "admin 1";
+const cem = "admin 2";
 const bothEdit = (text: string): readonly Move[] => [
   calls(ann, "open", 81),
   arrives(ann, "firewall"),

@@ -222,10 +222,8 @@ const bytesSketch = (snapshot: Snapshot) => {
     (kind) => argsOf<[number, number]>(kind, snapshot).at(-1)?.[1],
   );
   const ends = [sent, journey?.fate === "delivered" ? read : undefined].flatMap((value, node): readonly Mark[] => {
-    const [x, tone] = [
-      node === 0 ? 44 : 296,
-      node === 1 && value !== undefined && value !== sent ? "bad" : "purple",
-    ] as const;
+    const x = node === 0 ? 44 : 296;
+    const tone = node === 1 && value !== undefined && value !== sent ? "bad" : "purple";
     const sum = value === undefined ? "" : `${value >> 8} × 256 + ${value & 0xff}`;
     return [
       { kind: "text", x, y: 8, text: snapshot.names[node]!, isBold: true },

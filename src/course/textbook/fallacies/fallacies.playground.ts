@@ -33,7 +33,9 @@ const mending = (program: string, isTested: (snapshot: Snapshot) => boolean, too
   }) satisfies Partial<Goal>;
 
 const careful = { isCareful: true };
-const [faster, nearer, cache] = ["a faster link", "a nearer server", "a copy on the phone"];
+const faster = "a faster link";
+const nearer = "a nearer server";
+const cache = "a copy on the phone";
 
 const goals: readonly Goal[] = [
   {

@@ -8,7 +8,8 @@ export const rideMs = 10;
 type Namer = (send: Journey["send"]) => string;
 
 const tones = ["blue", "teal"] as const;
-const [hillTop, valley] = [62, 100];
+const hillTop = 62;
+const valley = 100;
 
 /** The height of the ground at a distance from the left edge. */
 const groundAt = (x: number): number =>
@@ -31,8 +32,10 @@ const sceneryOf = (top: number, isTaken: boolean): readonly Mark[] => {
 };
 
 const campOf = (node: number, top: number, { events }: Snapshot, attackers: readonly number[]): readonly Mark[] => {
-  const [side, own] = [node % 2, events.filter((one) => one.node === node)];
-  const [xOf, tone] = [(x: number): number => (side === 0 ? x : 340 - x), tones[side]!];
+  const side = node % 2;
+  const own = events.filter((one) => one.node === node);
+  const xOf = (x: number): number => (side === 0 ? x : 340 - x);
+  const tone = tones[side]!;
   const countOf = (kind: string): number => own.filter((one) => one.kind === kind).length;
   const attacks = attackers.includes(node);
   const isBeaten = attacks && attackers.length === 1;
@@ -47,7 +50,8 @@ const campOf = (node: number, top: number, { events }: Snapshot, attackers: read
     }),
   );
   const decision = isBeaten ? "attacks alone" : attacks ? "attacks" : "stays";
-  const [mood, text] = [isBeaten ? "crashed" : "glad", `${side + 1}`] as const;
+  const mood = isBeaten ? "crashed" : "glad";
+  const text = `${side + 1}`;
   return [
     { kind: "character", as: "general", x: xOf(58), y: top + 45, width: 34, tone, mood, text },
     ...army,
@@ -67,10 +71,13 @@ const campOf = (node: number, top: number, { events }: Snapshot, attackers: read
 
 /** The latest messenger, with his message above him. A caught one is shown where the enemy stands. */
 const messengerOf = (journey: Journey, top: number, text: string): readonly Mark[] => {
-  const [side, isCaught] = [journey.send.node! % 2, journey.fate === "lost"];
+  const side = journey.send.node! % 2;
+  const isCaught = journey.fate === "lost";
   const share = isCaught ? 0.5 : progressOf(journey, rideMs);
-  const [x, tone] = [between(84, 256, side === 0 ? share : 1 - share), isCaught ? "bad" : tones[side]!] as const;
-  const [y, key] = [top + groundAt(x) - 8, `${top} ${journey.send.at}`];
+  const x = between(84, 256, side === 0 ? share : 1 - share);
+  const tone = isCaught ? "bad" : tones[side]!;
+  const y = top + groundAt(x) - 8;
+  const key = `${top} ${journey.send.at}`;
   const width = 16 + 6 * text.length;
   return [
     {

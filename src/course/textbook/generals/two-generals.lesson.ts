@@ -62,7 +62,8 @@ const twinRun = (messengers: number): Omit<LessonRun, "steps"> => ({
 const twinMoves = (messengers: number): readonly Move[] => {
   const sunsets = together(sunset, ...generals.map((general) => fires(`${general} in A`, "sunset")));
   return Array.from({ length: messengers }, (_, round) => {
-    const [arrivalMs, inA] = [round * roundMs + rideMs, arrival(round, " in A")];
+    const arrivalMs = round * roundMs + rideMs;
+    const inA = arrival(round, " in A");
     return round + 1 < messengers
       ? [at(arrivalMs, inA, arrival(round)), sunsets]
       : [...caught(round), at(arrivalMs, inA), sunsets];

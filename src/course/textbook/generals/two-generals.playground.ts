@@ -2,7 +2,8 @@ import type { Deed, Goal, Playground } from "../../../tools/lesson-engine/index.
 import type { Snapshot } from "../../../tools/simulator/index.ts";
 import { attackersOf, decisionsOf, inTurnPicture, repeatingPicture } from "./two-generals.picture.ts";
 
-const [inTurn, repeating] = ["acknowledge each messenger", "repeat the order"];
+const inTurn = "acknowledge each messenger";
+const repeating = "repeat the order";
 
 export const attackTogether = {
   id: "TG1",

@@ -22,7 +22,8 @@ import { packetsScenario } from "./packets.scenario.ts";
 import { pipeSketch } from "./pipe.picture.ts";
 
 const model = { timing: "asynchronous" } as const;
-const [latencyMs, packetMs] = [83, 20];
+const latencyMs = 83;
+const packetMs = 20;
 const sends = (text: string): Move => at(1, calls("sender", "send", 1, text));
 const packetArrives = (afterMs: number, index: number): Move =>
   at(1 + afterMs, arrives("sender", "receiver", { index }));

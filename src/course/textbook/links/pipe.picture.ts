@@ -22,7 +22,9 @@ export interface Entering extends Label {
   readonly leavesAtMs: number;
 }
 
-const [unitsPerMs, chipWidth, detourGap] = [2.35, 46, 30];
+const unitsPerMs = 2.35;
+const chipWidth = 46;
+const detourGap = 30;
 
 interface Shape extends Pipe {
   readonly left: number;
@@ -32,7 +34,8 @@ interface Shape extends Pipe {
 }
 
 const shapeOf = (pipe: Pipe): Shape => {
-  const [length, width] = [pipe.latencyMs * unitsPerMs, 4 * Math.sqrt(1_000 / (pipe.packetMs ?? 20))];
+  const length = pipe.latencyMs * unitsPerMs;
+  const width = 4 * Math.sqrt(1_000 / (pipe.packetMs ?? 20));
   const left = (sketchWidth - length) / 2;
   return { ...pipe, left, right: left + length, y: 44 + width / 2, width };
 };
@@ -54,7 +57,8 @@ const chipOf = (label: Label, share: number, y: number, { left, right }: Shape, 
 const travellerOf = (journey: Journey, label: Label | null, isSecond: boolean, shape: Shape): readonly Mark[] => {
   const { send, untilMs } = journey;
   const { latencyMs, packetMs, detourMs, left, right, y, width } = shape;
-  const [share, key] = [progressOf(journey, latencyMs), `message ${send.id}`];
+  const share = progressOf(journey, latencyMs);
+  const key = `message ${send.id}`;
   if (label === null) {
     const ack = { x: between(right, left, share), y: y + width / 2 + 9, width: 24, height: 13 };
     return [{ kind: "box", ...ack, text: "ack", key }];
@@ -70,7 +74,8 @@ const travellerOf = (journey: Journey, label: Label | null, isSecond: boolean, s
 
 const fixturesOf = (shape: Shape, names: readonly string[]): readonly Mark[] => {
   const { left, right, y, width, latencyMs, packetMs, detourMs } = shape;
-  const [top, ruleY] = [y - width / 2, y + width / 2 + 24];
+  const top = y - width / 2;
+  const ruleY = y + width / 2 + 24;
   const detour = [left, left, right, right].map((x, at) => [x, at % 3 === 0 ? top : top - detourGap / 2] as const);
   const ends = [left - 25, right + 25].flatMap((x, node): readonly Mark[] => [
     { kind: "character", as: names[node] === "database" ? "disk" : "server", x, y, width: 40, tone: "blue" },

@@ -65,7 +65,8 @@ export const membershipPicture: Picture = {
   legend:
     "Of the news in a message, its label shows only that about Cem. #0 and #1 are incarnation numbers: versions of a member's status.",
   message: (send) => {
-    const [{ kind }, news] = [send.data as SwimMessage, newsIn(send)];
+    const { kind } = send.data as SwimMessage;
+    const news = newsIn(send);
     const isProbeOfFollowed =
       kind === "ping-req" || (kind === "ping" && send.peer === followed && news?.[1] === "alive");
     if (news === undefined || isProbeOfFollowed) return { text: kindNames[kind], tone: "plain" };

@@ -110,7 +110,8 @@ const pictureOf = (lanes: readonly string[]): Picture => ({
   legend:
     "Each member shows what it believes about Cem. “doubts Ann” means that it also suspects Ann, or lists her as dead. A coloured message carries news about Cem. “ping Cem?” asks another member to try, and “list” is a whole list, sent now and then.",
   message: (send) => {
-    const [message, news] = [send.data as SwimMessage, newsIn(send)];
+    const message = send.data as SwimMessage;
+    const news = newsIn(send);
     if (news !== undefined && (news[1] !== "alive" || news[2] > 0))
       return { text: beliefText(news), tone: statusTones[news[1]] };
     if (!("target" in message)) return { text: "list", tone: "plain" };

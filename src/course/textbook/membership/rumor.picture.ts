@@ -10,7 +10,8 @@ export const groupSize = 48;
 export const periodMs = 100;
 
 const tone = statusTones.suspect;
-const [columns, spacing] = [8, 33];
+const columns = 8;
+const spacing = 33;
 
 /** The rumor starts in period 1. */
 const periodOf = (ms: number): number => Math.floor(ms / periodMs) - 1;
@@ -23,14 +24,16 @@ const placeOf = (node: number): readonly [x: number, y: number] => {
 };
 
 const arrowOf = (from: number, to: number): Mark => {
-  const [[x, y], [toX, toY]] = [placeOf(from), placeOf(to)];
+  const [x, y] = placeOf(from);
+  const [toX, toY] = placeOf(to);
   const share = 14 / Math.sqrt((toX - x) * (toX - x) + (toY - y) * (toY - y));
   const along = (part: number) => [Math.round(x + part * (toX - x)), Math.round(y + part * (toY - y))] as const;
   return { kind: "line", points: [along(share), along(1 - share)], end: "arrow", tone: "blue" };
 };
 
 const barOf = (count: number, period: number): readonly Mark[] => {
-  const [y, width] = [38 + 26 * period, Math.max(1, count)];
+  const y = 38 + 26 * period;
+  const width = Math.max(1, count);
   return [
     { kind: "box", x: 272 + width / 2, y, width, height: 16, radius: 2, tone, fill: "solid" },
     { kind: "text", x: 276 + width, y, text: `${count}`, anchor: "start", size: 11, isBold: true, tone },
@@ -38,9 +41,11 @@ const barOf = (count: number, period: number): readonly Mark[] => {
 };
 
 const groupSketch = ({ events, names, isUp }: Snapshot): Omit<Sketch, "kind"> => {
-  const [suspicions, period] = [events.filter(isSuspicion), periodOf(events.at(-1)!.at)];
+  const suspicions = events.filter(isSuspicion);
+  const period = periodOf(events.at(-1)!.at);
   const members = names.map((_, node): Mark => {
-    const [[x, y], learned] = [placeOf(node), suspicions.find((one) => one.node === node)];
+    const [x, y] = placeOf(node);
+    const learned = suspicions.find((one) => one.node === node);
     if (learned === undefined)
       return { kind: "character", as: "server", x, y, width: 22, ...(!isUp(node) && { mood: "crashed" }) };
     const fill = periodOf(learned.at) === period && ({ fill: "solid" } as const);

@@ -4,11 +4,15 @@ import { journeysOf, progressOf } from "../journeys.picture.ts";
 import { knownTo, worldPicture } from "./shop.picture.ts";
 import { nearMs } from "./shop.setup.ts";
 
-const [phoneX, serverX, wireY, coreGap] = [44, 258, 84, 38];
+const phoneX = 44;
+const serverX = 258;
+const wireY = 84;
+const coreGap = 38;
 
 /** An open case. All its cores are wired to one memory. */
 const computerOf = (node: number, x: number, cores: number, snapshot: Snapshot): readonly Mark[] => {
-  const [width, { text, tone = "plain" }] = [Math.max(84, cores * coreGap + 8), knownTo(node, snapshot)];
+  const width = Math.max(84, cores * coreGap + 8);
+  const { text, tone = "plain" } = knownTo(node, snapshot);
   const coreMarks = Array.from({ length: cores }, (_, core) => x + (core - (cores - 1) / 2) * coreGap).flatMap(
     (coreX): readonly Mark[] => [
       { kind: "line", points: [52, 84].map((y) => [coreX, y]), width: 3, tone: "teal" },

@@ -47,11 +47,16 @@ const awayOf = ({ question, answer }: Customer): number => {
 const toneOf = ({ answer, waitMs }: Customer) =>
   waitMs > budgetMs ? "bad" : answer?.fate === "delivered" ? "good" : "blue";
 
-const [queueFront, queueLength, chartBottom, chartHeight] = [274, 150, 222, 66];
+const queueFront = 274;
+const queueLength = 150;
+const chartBottom = 222;
+const chartHeight = 66;
 const rowOf = (server: number, { names }: Snapshot): number => (names.length === 2 ? 72 : 58 * server - 15);
 
 const phoneOf = (index: number, count: number, customers: readonly Customer[], snapshot: Snapshot): Mark => {
-  const [column, row, width] = [index % 4, Math.floor(index / 4), count > 12 ? 20 : 26];
+  const column = index % 4;
+  const row = Math.floor(index / 4);
+  const width = count > 12 ? 20 : 26;
   const home = { x: 12 + 22 * column + 9 * (row % 2), y: 76 + (row - (count / 4 - 1) / 2) * (width + 4) };
   const phone = { kind: "character", as: "phone", width, key: `phone ${index}`, ...home } as const;
   const customer = customers[index];
@@ -60,7 +65,8 @@ const phoneOf = (index: number, count: number, customers: readonly Customer[], s
   const queuedOf = (some: readonly Customer[]): number =>
     some.reduce((sum, one) => sum + (one.question.send.peer === server ? awayOf(one) : 0), 0);
   const gap = Math.min(23, queueLength / Math.max(1, queuedOf(customers) - 1));
-  const [x, away] = [queueFront - gap * queuedOf(customers.slice(0, index)), awayOf(customer)];
+  const x = queueFront - gap * queuedOf(customers.slice(0, index));
+  const away = awayOf(customer);
   return {
     ...phone,
     x: between(home.x, x, away),
@@ -71,7 +77,8 @@ const phoneOf = (index: number, count: number, customers: readonly Customer[], s
 };
 
 const counterOf = (server: number, snapshot: Snapshot): readonly Mark[] => {
-  const [y, mood] = [rowOf(server, snapshot), snapshot.isUp(server) ? "glad" : "crashed"] as const;
+  const y = rowOf(server, snapshot);
+  const mood = snapshot.isUp(server) ? "glad" : "crashed";
   return [
     { kind: "box", x: 199, y, width: 178, height: 38, radius: 10, tone: "lane" },
     { kind: "character", as: "server", x: 315, y, width: 44, text: `${server}`, tone: "purple", mood },
@@ -80,7 +87,8 @@ const counterOf = (server: number, snapshot: Snapshot): readonly Mark[] => {
 
 /** One bar for each customer's wait. It is hollow while it still grows. */
 const chartOf = (count: number, customers: readonly Customer[], slowestMs: number): readonly Mark[] => {
-  const [gap, unit] = [290 / count, chartHeight / Math.max(380, slowestMs)];
+  const gap = 290 / count;
+  const unit = chartHeight / Math.max(380, slowestMs);
   const limitY = chartBottom - budgetMs * unit;
   const bars = customers.map((customer, index): Mark => {
     const height = Math.max(1, customer.waitMs * unit);
@@ -100,7 +108,9 @@ const chartOf = (count: number, customers: readonly Customer[], slowestMs: numbe
 };
 
 const rushSketch = (load: number, snapshot: Snapshot) => {
-  const [count, customers, slowestMs] = [questionsAt(load), customersOf(snapshot), slowestMsOf(snapshot)];
+  const count = questionsAt(load);
+  const customers = customersOf(snapshot);
+  const slowestMs = slowestMsOf(snapshot);
   const servers = [...snapshot.names.keys()].slice(1);
   const queued = customers.filter((one) => awayOf(one) === 1).length;
   const marks: readonly Mark[] = [

@@ -20,7 +20,8 @@ import { answersQuickly, budgetMs, farMs, nearMs, shopScenario } from "./shop.se
 import { workMs } from "./shop.ts";
 import { isAnswered, isFresh, whyDistributePlayground } from "./why-distribute.playground.ts";
 
-const [first, second] = ["server 1", "server 2"];
+const first = "server 1";
+const second = "server 2";
 const asks = (client: string): Move => calls(client, "ask");
 const works = (server: string): Move => fires(server, "work");
 
@@ -103,12 +104,14 @@ const basics: readonly LessonRun[] = [
   },
 ];
 
-const [load, gapMs] = [30, 34];
+const load = 30;
+const gapMs = 34;
 
 /** The moves of a sale between two times. The crowd asks the servers in turn, and each works through its queue. */
 const sale = (servers: number, fromMs = 0, untilMs = 1_000): readonly Move[] => {
   const timetable = Array.from({ length: questionsAt(load) }, (_, index): readonly [number, Move][] => {
-    const [askedMs, server] = [11 + gapMs * index, [first, second][index % servers]!];
+    const askedMs = 11 + gapMs * index;
+    const server = [first, second][index % servers]!;
     const doneMs = askedMs + nearMs + workMs + Math.floor(index / servers) * Math.max(0, workMs - servers * gapMs);
     return [
       [askedMs, fires("crowd", "next")],

@@ -113,7 +113,8 @@ const goals: readonly Goal[] = [
     breaks: "FRESH",
     reached: isStaleForBob,
     coach: (snapshot) => {
-      const [change, question] = [lastQuestionOf(0, snapshot, ["raise"]), lastQuestionOf(3, snapshot)];
+      const change = lastQuestionOf(0, snapshot, ["raise"]);
+      const question = lastQuestionOf(3, snapshot);
       if (change === undefined || question?.answer === undefined || question.asked.id < change.asked.id) return "";
       return question.asked.id < (change.answer?.id ?? Number.POSITIVE_INFINITY)
         ? "Bob asked before Ann was done, so either price is right. Let him ask later."

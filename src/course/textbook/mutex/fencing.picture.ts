@@ -8,7 +8,8 @@ type Message = FileRequest | FileReply | LockRequest | LockGrant;
 
 export const storageId = 1;
 export const firstId = 2;
-const [lockId, secondId] = [0, 3];
+const lockId = 0;
+const secondId = 3;
 const lanes = ["s1", "leases", "storage", "s2"];
 const processes = [firstId, lockId, storageId, secondId];
 
@@ -20,8 +21,10 @@ const bookingsOf = ({ record }: Snapshot): readonly string[] => record(storageId
 export const confirmedOf = ({ events }: Snapshot): readonly string[] =>
   events.flatMap(({ name, data }) => (name === "appended" ? (data as [string]) : []));
 
-/** The time axis shows the latest `shownMs`. */
-const [left, right, shownMs] = [30, 334, 115];
+const left = 30;
+const right = 334;
+/** The time axis shows only the latest part of the run. */
+const shownMs = 115;
 
 const timelineOf = ({ events, nowMs }: Snapshot, isFenced: boolean): readonly Mark[] => {
   const xOf = (ms: number): number =>
@@ -43,7 +46,8 @@ const timelineOf = ({ events, nowMs }: Snapshot, isFenced: boolean): readonly Ma
   const yOf = (node: NodeId | undefined): number => (node === firstId ? 32 : 60);
   const leases = events.flatMap((grant) => {
     if (grant.kind !== "send" || kindOf(grant) !== "grant") return [];
-    const [token, y] = [tokenOf(grant), yOf(grant.peer)];
+    const token = tokenOf(grant);
+    const y = yOf(grant.peer);
     const isAbout = (event: TraceEvent, ...kinds: readonly unknown[]): boolean =>
       event.kind === "deliver" && kinds.includes(kindOf(event)) && tokenOf(event) === token;
     const valid = endOf(

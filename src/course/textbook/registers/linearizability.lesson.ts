@@ -26,7 +26,9 @@ import { isAck, isQuery, isReport, isStore, receives, registerEvent, writeBackMe
 import { copiesView, intervalsView, linearizationPoints, operationsOf } from "./register.views.ts";
 import { regularRegisterScenario } from "./regular-register.scenario.ts";
 
-const [alice, bob, carol] = ["writer", "p1", "p2"];
+const alice = "writer";
+const bob = "p1";
+const carol = "p2";
 
 /** Shows the conflicting orders that the last two reads require of the write that they overlap. */
 const contradiction = (snapshot: Snapshot): StateView => {

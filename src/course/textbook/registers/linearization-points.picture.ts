@@ -15,7 +15,9 @@ import {
 /** The people at the three processes. */
 export const people: readonly string[] = ["Alice", "Bob", "Carol"];
 
-const [alice, bob, carol] = ["writer", "p1", "p2"];
+const alice = "writer";
+const bob = "p1";
+const carol = "p2";
 const initial = "park";
 
 const writes = (value: string): readonly Move[] => [calls(alice, "write", value), arrives(alice, alice, isStore)];
@@ -77,13 +79,15 @@ const drill = (snapshot: Snapshot): PointsDrill => {
   const all = operationsOf(snapshot);
   // The first write only sets the initial value.
   const operations = all.slice(1);
-  const [points, startAt] = [linearizationPoints(all), operations[0]!.invokedAt];
+  const points = linearizationPoints(all);
+  const startAt = operations[0]!.invokedAt;
   const isLinearizable = points.size > 0;
   return {
     kind: "points",
     bars: operations.map((one) => {
       const cell = operationCell(one, snapshot);
-      const [from, to] = [one.invokedAt - startAt, one.returnedAt! - startAt];
+      const from = one.invokedAt - startAt;
+      const to = one.returnedAt! - startAt;
       return {
         ...cell,
         text: cell.text.replace(/^\w+/, "$&s"),

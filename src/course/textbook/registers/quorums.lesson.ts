@@ -16,7 +16,11 @@ import { quorumsPlayground, withTwoClients } from "./quorums.playground.ts";
 import { isAck, isQuery, isReport, isStore, receives } from "./register.picture.ts";
 import { quorumsScenario } from "./regular-register.scenario.ts";
 
-const [alice, bob, first, second, third] = ["Alice", "Bob", "replica 1", "replica 2", "replica 3"];
+const alice = "Alice";
+const bob = "Bob";
+const first = "replica 1";
+const second = "replica 2";
+const third = "replica 3";
 
 const model = { network: "fair-loss" } as const;
 
@@ -26,8 +30,10 @@ const withQuorums = (r: number, w: number): Pick<LessonRun, "scenario" | "model"
   picture: quorumsPicture(3, r, w),
 });
 
-const [stores, acks] = [allArrive({ message: isStore }), allArrive({ message: isAck })];
-const [queries, reports] = [allArrive({ message: isQuery }), allArrive({ message: isReport })];
+const stores = allArrive({ message: isStore });
+const acks = allArrive({ message: isAck });
+const queries = allArrive({ message: isQuery });
+const reports = allArrive({ message: isReport });
 const writeMonday = [calls(alice, "write", "Mon"), stores, allArrive({ from: [first, second], message: isAck }), acks];
 const writeTuesday = [calls(alice, "write", "Tue"), loses(alice, third), stores, acks];
 

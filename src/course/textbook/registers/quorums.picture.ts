@@ -18,7 +18,8 @@ const clientMarks = (
   xs: readonly number[],
   set?: Answerers,
 ): readonly Mark[] => {
-  const [y, tone] = [rowY + 82 * side, set?.tone ?? "plain"];
+  const y = rowY + 82 * side;
+  const tone = set?.tone ?? "plain";
   const lines = (set?.members ?? []).map(
     (member): Mark => ({
       kind: "line",
@@ -47,11 +48,13 @@ const sketchOf = (snapshot: Snapshot, r: number, w: number, skipped: number): Om
     if (set === undefined) return size;
     return set.name.endsWith("quorum") ? `${kind} quorum, ${size}` : `${new Set(set.members).size} of ${size}`;
   };
-  const [written, asked] = [countOf("write", `w = ${w}`, write), countOf("read", `r = ${r}`, read)];
+  const written = countOf("write", `w = ${w}`, write);
+  const asked = countOf("read", `r = ${r}`, read);
   const copies = copiesView(snapshot).rows[0]!.cells;
   const shared = [...names.keys()].filter((node) => write?.members.includes(node) && read?.members.includes(node));
   const replicas = copies.flatMap(({ text, tone = "plain", detail = "" }, node): readonly Mark[] => {
-    const [x, isShared] = [xs[node]!, shared.includes(node)];
+    const x = xs[node]!;
+    const isShared = shared.includes(node);
     const copy = `${text} ${detail.replace("version ", "v")}`;
     return [
       ...(isShared ? [{ kind: "box", x, y: rowY, width: 64, height: 68, radius: 12, tone: "good" } as const] : []),

@@ -120,7 +120,9 @@ const atOnce = ([paris, rome]: readonly [string, string]): LessonRun => ({
   ],
 });
 
-const [london, paris, rome] = ["p0", "p1", "p2"];
+const london = "p0";
+const paris = "p1";
+const rome = "p2";
 const withSequencer = { parameters: { n: 3, order: "sequencer" }, picture: sequencerPicture };
 
 const sequenced: LessonRun = {

@@ -16,9 +16,12 @@ import { bankScenario } from "./bank.scenario.ts";
 import { commandLabel, dollarsText } from "./bank.views.ts";
 import { replicatedStateMachine } from "./replicated-state-machine.ts";
 
-const [london, paris, rome] = [0, 1, 2];
+const london = 0;
+const paris = 1;
+const rome = 2;
 const nodes = [paris, london, rome];
-const [total, fifo] = ["total order, by a sequencer", "FIFO order only"] as const;
+const total = "total order, by a sequencer";
+const fifo = "FIFO order only";
 
 const broadcastOf = (isTotal: boolean, waits: boolean): Bound<Broadcast<AccountCommand>> =>
   isTotal

@@ -31,7 +31,9 @@ const seenAtEast = ({ events }: Snapshot): readonly Cell[] =>
 
 const siteMarks = (node: number, client: Cell, snapshot: Snapshot): readonly Mark[] => {
   const side = 2 * node - 1;
-  const [x, phoneX, { text, tone = "plain" }] = [170 + 62 * side, 170 + 134 * side, scoreCell(copyAt(node, snapshot))];
+  const x = 170 + 62 * side;
+  const phoneX = 170 + 134 * side;
+  const { text, tone = "plain" } = scoreCell(copyAt(node, snapshot));
   const isWrong = node === 1 && snapshot.atFault.size > 0;
   const mood = isWrong || (node === 1 && isBobWaiting(snapshot)) ? "puzzled" : "glad";
   const clientTone = isWrong ? "bad" : (client.tone ?? "plain");
@@ -60,7 +62,9 @@ const siteMarks = (node: number, client: Cell, snapshot: Snapshot): readonly Mar
 };
 
 const sitesSketch = (snapshot: Snapshot): Omit<Sketch, "kind"> => {
-  const [written, bob, seen] = [copyAt(0, snapshot), bobCell(snapshot), seenAtEast(snapshot).slice(-4)];
+  const written = copyAt(0, snapshot);
+  const bob = bobCell(snapshot);
+  const seen = seenAtEast(snapshot).slice(-4);
   const alice: Cell = written === 0 ? { text: "Alice" } : { ...scoreCell(written), text: `Alice wrote ${written}` };
   return {
     title: isPartitioned(snapshot) ? "Two replicas, and a partition" : "Two replicas",

@@ -22,7 +22,8 @@ export const available: LessonProperty = {
   holds: "Every request got an answer.",
 };
 
-const [waits, answers] = ["keeps waiting (CP)", "answers from its copy (AP)"];
+const waits = "keeps waiting (CP)";
+const answers = "answers from its copy (AP)";
 
 const writes: Deed = { kind: "request", at: "West", says: "Alice writes a new score at West." };
 const reads = (says: string): Deed => ({ kind: "request", at: "East", says });

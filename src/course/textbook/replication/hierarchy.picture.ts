@@ -47,7 +47,8 @@ const brokenIn = (snapshot: Snapshot): readonly Kind[] => {
 export const hierarchySketch = (snapshot: Snapshot): Omit<Sketch, "kind"> => {
   const broken = brokenIn(snapshot);
   const arrows = steps.map(([stronger, weaker]): Mark => {
-    const [[x, y], [toX, toY]] = [places[stronger], places[weaker]];
+    const [x, y] = places[stronger];
+    const [toX, toY] = places[weaker];
     const inset = 0.3 * (toX - x);
     return {
       kind: "line",

@@ -6,7 +6,9 @@ import type { Ordered } from "../broadcast/ordered/sequencer-broadcast.ts";
 import { type AccountCommand, account } from "./account.setup.ts";
 import { appliedAt, commandLabel, dollarsText, numberedLabel } from "./bank.views.ts";
 
-const [linesMax, lineHeight, firstY] = [3, 26, 112];
+const linesMax = 3;
+const lineHeight = 26;
+const firstY = 112;
 
 const linesAt = (snapshot: Snapshot, node: NodeId) =>
   appliedAt(snapshot, node).map(({ data }) => {
@@ -30,10 +32,8 @@ export const statementsSketch =
     const isFinished = (lane: number): boolean => all[lane]!.length === issued;
     const haveDiverged = new Set(balances.filter((_, lane) => isFinished(lane))).size > 1;
     const columnOf = (node: NodeId, lane: number): readonly Mark[] => {
-      const [x, isWrong] = [
-        170 + (lane - (nodes.length - 1) / 2) * (nodes.length > 2 ? 114 : 150),
-        haveDiverged && isFinished(lane),
-      ];
+      const x = 170 + (lane - (nodes.length - 1) / 2) * (nodes.length > 2 ? 114 : 150);
+      const isWrong = haveDiverged && isFinished(lane);
       const line = { kind: "box", x, width: 106, height: 22 } as const;
       const held = heldAt(snapshot, node).slice(0, 1).map(numberedLabel);
       const lines = [

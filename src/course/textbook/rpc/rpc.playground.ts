@@ -21,8 +21,10 @@ import { type Likes, likes, plainSet, type SharedSet } from "./services.setup.ts
 import { stubPicture } from "./stub.picture.ts";
 import { stub } from "./stub.ts";
 
-const [ann, bob] = ["Ann's phone", "Bob's phone"];
-const [counter, list] = ["a counter of likes", "a shopping list"];
+const ann = "Ann's phone";
+const bob = "Bob's phone";
+const counter = "a counter of likes";
+const list = "a shopping list";
 const tables = ["no ids", "ids in memory", "ids on disk"] as const;
 
 const scenarioOf = ({ service, table, retries }: Parameters): AnyScenario => ({

@@ -7,7 +7,9 @@ import { server } from "./clients.setup.ts";
 import { argsOf, counted, isAnswer, retryPicture, serverOf } from "./likes.picture.ts";
 import { likesOf } from "./services.setup.ts";
 
-const [serverX, phoneX, wireY] = [70, 270, 128];
+const serverX = 70;
+const phoneX = 270;
+const wireY = 128;
 
 const jsonOf = ({ send }: Journey): string => {
   const m = send.data as Call | Reply;
@@ -18,8 +20,11 @@ const jsonOf = ({ send }: Journey): string => {
 const wireOf = (journey: Journey | undefined): readonly Mark[] => {
   const wire = [serverX, serverX, phoneX, phoneX].map((x, at) => [x, at % 3 === 0 ? 104 : wireY] as const);
   if (journey === undefined) return [{ kind: "line", points: wire, tone: "lane" }];
-  const [isReply, isLost, json] = [journey.send.node === server, journey.fate === "lost", jsonOf(journey)];
-  const [tone, width] = [isLost ? "bad" : isReply ? "teal" : "blue", Math.min(24, 338 / json.length)] as const;
+  const isReply = journey.send.node === server;
+  const isLost = journey.fate === "lost";
+  const json = jsonOf(journey);
+  const tone = isLost ? "bad" : isReply ? "teal" : "blue";
+  const width = Math.min(24, 338 / json.length);
   const bytes = [...json].flatMap((character, at): readonly Mark[] => {
     const x = 170 + width * (at - (json.length - 1) / 2);
     return [

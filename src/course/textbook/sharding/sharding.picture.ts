@@ -30,10 +30,12 @@ const movedKeys = (snapshot: Snapshot): readonly number[] =>
 
 /** Keys at the wrong server would give away a question, so they are marked only after a lookup has missed. */
 const moduloSketch = (snapshot: Snapshot): Omit<Sketch, "kind"> => {
-  const [servers, moved] = [serversIn(snapshot.events), movedKeys(snapshot)];
+  const servers = serversIn(snapshot.events);
+  const moved = movedKeys(snapshot);
   const hasMissed = sendsOf("missing", snapshot).length > 0;
   const keys = storedKeys.map((key) => {
-    const [holder, owner] = [holderOf(key, snapshot), key % servers];
+    const holder = holderOf(key, snapshot);
+    const owner = key % servers;
     const soughtAt = hasMissed && moved.length === 0 && holder !== owner ? owner : undefined;
     return { key, holder, soughtAt, tone: toneOfKey(key, undefined), hasMoved: moved.includes(key) };
   });

@@ -4,7 +4,8 @@ import { hueOf, type Snapshot } from "../../../tools/simulator/index.ts";
 import { keyRoutingScenario, ringWithDAt, sharesOf, storedKeys } from "./key-routing.setup.ts";
 import { holderOf, keysAt, sendsOf, serversIn, shardingPicture, toneOfKey } from "./sharding.picture.ts";
 
-const [ring, modulo] = ["consistent hashing", "hash mod n"];
+const ring = "consistent hashing";
+const modulo = "hash mod n";
 const serverD = 3;
 
 const adds = (says: string): Deed => ({ kind: "request", text: "Add server D", says });

@@ -28,8 +28,10 @@ const chipOf = ({ key, tone, hasMoved, soughtAt }: ShownKey, x: number, y: numbe
 });
 
 const serverMarks = (server: number, servers: number, keys: readonly ShownKey[]): readonly Mark[] => {
-  const [x, isIn] = [xOf(server), server < servers];
-  const [tone, columns] = [isIn ? hueOf(server + 1) : "lane", keys.length > 4 ? 2 : 1] as const;
+  const x = xOf(server);
+  const isIn = server < servers;
+  const tone = isIn ? hueOf(server + 1) : "lane";
+  const columns = keys.length > 4 ? 2 : 1;
   return [
     { kind: "text", x, y: 8, text: isIn ? `remainder ${server}` : "not in use", size: 11, tone: "plain" },
     { kind: "box", x, y: 118, width: 78, height: 132, radius: 10, tone, fill: "none", isDashed: !isIn },

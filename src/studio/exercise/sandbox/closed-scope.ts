@@ -62,7 +62,8 @@ export class ClosedScope {
 
   /** The command line freezes the language's objects. Here the simulator shares them, and freezing would slow it down. */
   get hasChanged(): boolean {
-    const [now, before] = [this.#values(), this.#valuesAtStart];
+    const now = this.#values();
+    const before = this.#valuesAtStart;
     return now.length !== before.length || now.some((value, at) => !Object.is(value, before[at]));
   }
 

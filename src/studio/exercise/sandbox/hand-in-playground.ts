@@ -18,7 +18,9 @@ import { timersOf } from "../../../tools/simulator/replay/snapshot-taker.ts";
 import { drawFrom } from "../../../tools/simulator/scenario/workload.ts";
 import { studentsModules } from "./students-modules.ts";
 
-const [requestsMax, pilotEventsMax, valueLengthMax] = [3, 2_000, 22];
+const requestsMax = 3;
+const pilotEventsMax = 2_000;
+const valueLengthMax = 22;
 
 /** Properties may rely on distinct arguments, so each request can be made once, in the order of the workload. */
 const requestsOf = ({ processes, workload }: Setup): readonly Request[] => {

@@ -26,13 +26,16 @@ import { RunningHandIn } from "./running-hand-in.ts";
 import type { HandInCode } from "./sandboxed-worker.ts";
 import { studentsPart } from "./students-modules.ts";
 
-const [callsPerLook, heartbeatMs] = [64, 1_000];
+const callsPerLook = 64;
+const heartbeatMs = 1_000;
 
 /** A search keeps the worker busy, so its handlers must show that it makes progress. */
 const heartbeatsOn = (port: MessagePort): (() => void) => {
-  let [calls, lastMs] = [0, 0];
+  let calls = 0;
+  let lastMs = 0;
   return () => {
-    if (++calls % callsPerLook !== 0 || performance.now() - lastMs < heartbeatMs) return;
+    calls++;
+    if (calls % callsPerLook !== 0 || performance.now() - lastMs < heartbeatMs) return;
     lastMs = performance.now();
     port.postMessage("alive" satisfies Reply);
   };
@@ -67,7 +70,8 @@ const answersFor = (
   });
   const examine = ({ task }: Questions["examine"]["ask"]): Examined => {
     try {
-      const [{ loaded }, site] = [handIn(), { pulse: pulse.fill(0), note: () => {} }];
+      const { loaded } = handIn();
+      const site = { pulse: pulse.fill(0), note: () => {} };
       const report = task.kind === "run" ? searchRuns(loaded, task, site) : searchStates(loaded, task, site);
       if (scope.hasChanged) throw new UsageError("it changes a global object: keep all data in the state `s`.");
       // A search that a loop has stopped must not pass, even if the hand-in has caught the error.

@@ -36,7 +36,8 @@ export class RunningHandIn {
     this.#scope = scope;
     this.#source = source;
     const onLoop = (): void => {
-      if (++this.#iterations <= iterationsMax) return;
+      this.#iterations++;
+      if (this.#iterations <= iterationsMax) return;
       observer.onEndlessLoop();
       throw new Error(`a step does not end: it was stopped after ${grouped(iterationsMax)} rounds of this loop`);
     };

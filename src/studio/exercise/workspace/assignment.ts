@@ -51,7 +51,8 @@ const importPattern =
 
 /** The exercise's file and all that it imports, even for types only. Syntax errors don't hide an import. */
 export const handInNames = (assignment: Assignment, files: Files): readonly string[] => {
-  const [folder, rules] = [folderOf(assignment, files), rulesOf(assignment)];
+  const folder = folderOf(assignment, files);
+  const rules = rulesOf(assignment);
   const names = new Set([folder.main]);
   for (const name of names)
     for (const [, specifier] of files[name]!.matchAll(importPattern)) {

@@ -60,7 +60,8 @@ const basics: Extension = [
 /** One change that leaves the common start and end alone, so that the cursor and the scroll position stay. */
 const difference = (before: string, after: string): ChangeSpec => {
   const shorter = Math.min(before.length, after.length);
-  let [start, end] = [0, 0];
+  let start = 0;
+  let end = 0;
   while (start < shorter && before[start] === after[start]) start++;
   while (start + end < shorter && before.at(-1 - end) === after.at(-1 - end)) end++;
   return { from: start, to: before.length - end, insert: after.slice(start, after.length - end) };

@@ -4,6 +4,7 @@ const numbersOf = (lines: readonly string[], wanted: string | undefined): readon
 /** The number that a line has after a text was edited. Undefined if the line, or one that equals it, has changed. */
 export const movedLine = (line: number, before: string, after: string): number | undefined => {
   const lines = before.split("\n");
-  const [were, are] = [numbersOf(lines, lines[line - 1]), numbersOf(after.split("\n"), lines[line - 1])];
+  const were = numbersOf(lines, lines[line - 1]);
+  const are = numbersOf(after.split("\n"), lines[line - 1]);
   return were.length === are.length ? are[were.indexOf(line)] : undefined;
 };

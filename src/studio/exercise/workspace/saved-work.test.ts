@@ -11,7 +11,8 @@ const refuse = (): never => {
 
 it("files survive a reload, and two tabs keep each other's files", () => {
   const storage = storageOf(new Map([["quorate.progress.latest", "paxos"]]));
-  const [one, other] = [tabOn(storage), tabOn(storage)];
+  const one = tabOn(storage);
+  const other = tabOn(storage);
   one.write("raft.ts", "1");
   other.write("paxos.ts", "2");
   one.write("raft.ts", "3");
@@ -24,7 +25,8 @@ it("files survive a reload, and two tabs keep each other's files", () => {
 
 it("a tab follows another one, and its version changes only with a text", () => {
   const storage = storageOf();
-  const [one, other] = [tabOn(storage), tabOn(storage)];
+  const one = tabOn(storage);
+  const other = tabOn(storage);
   one.write("raft.ts", "new");
   other.synchronize();
   const version = other.version.value;
@@ -36,7 +38,8 @@ it("a tab follows another one, and its version changes only with a text", () => 
 
 it("a tab that has missed a change does not overwrite it, and keeps its own text as a copy", () => {
   const storage = storageOf();
-  const [one, stale] = [tabOn(storage), tabOn(storage)];
+  const one = tabOn(storage);
+  const stale = tabOn(storage);
   one.write("raft.ts", "newer");
   one.write("raft-2.ts", "taken");
   stale.write("raft.ts", "stale");

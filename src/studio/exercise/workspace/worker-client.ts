@@ -41,7 +41,8 @@ export class WorkerClient<Own extends Calls> {
     if (this.#pending.length >= pendingMax) this.close("it does not answer");
     if (this.#failure !== undefined) return Promise.reject(this.#failure);
     return new Promise((resolve, reject) => {
-      if (this.#pending.push({ resolve, reject }) === 1) this.#restartDeadline();
+      this.#pending.push({ resolve, reject });
+      if (this.#pending.length === 1) this.#restartDeadline();
       this.#worker.postMessage({ name, args } satisfies Call);
     });
   }

@@ -43,7 +43,8 @@ export class Workspace {
     );
     this.version = this.work.version;
     this.#stopFollowing = effect(() => {
-      const [file, texts] = [files.shown.value, files.texts.value];
+      const file = files.shown.value;
+      const texts = files.texts.value;
       untracked(() => this.editor.show(file, texts[file]!));
     });
   }

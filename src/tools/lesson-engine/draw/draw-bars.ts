@@ -5,7 +5,8 @@ import { type Drawing, rectangle, sizeToFit, text, widthOf } from "./shapes.ts";
 
 export const drawBars = ({ rows }: BarsView, pen: Pen): Drawing => {
   const { size, palette } = pen;
-  const [x, height] = [namesWidth(rows, pen), size * 2];
+  const x = namesWidth(rows, pen);
+  const height = size * 2;
   const width = pen.width - x - 1;
   const shapes = rows.flatMap(({ name, text: content, tone = "plain", share }, row) => {
     const y = 2 + row * (height + 6);
@@ -24,7 +25,8 @@ export const drawBars = ({ rows }: BarsView, pen: Pen): Drawing => {
 /** Draws the ends of the intervals in order, but not to scale, so that short intervals have room too. */
 export const drawIntervals = ({ rows, axis: quantity = "time" }: IntervalsView, pen: Pen): Drawing => {
   const { size, palette, width } = pen;
-  const [left, pitch] = [namesWidth(rows, pen), heightOfCell(pen) + 16];
+  const left = namesWidth(rows, pen);
+  const pitch = heightOfCell(pen) + 16;
   const all = rows.flatMap(({ intervals }) => intervals);
   const ends = [...new Set(all.flatMap(({ from, to }) => [from, to ?? Number.POSITIVE_INFINITY]))].sort(
     (a, b) => a - b,
@@ -44,7 +46,10 @@ export const drawIntervals = ({ rows, axis: quantity = "time" }: IntervalsView, 
       ...rowName(name, y - 4, pen),
       shape("line", { x1: left, x2: width, y1: y, y2: y, stroke: palette.shade }),
       ...intervals.flatMap(({ text: content, tone = "plain", from, to, point }) => {
-        const [x1, x2, colour, half] = [xOf(from), xOf(to), palette[tone], widthOf(content, size - 1) / 2];
+        const x1 = xOf(from);
+        const x2 = xOf(to);
+        const colour = palette[tone];
+        const half = widthOf(content, size - 1) / 2;
         const paint = { fill: colour, "fill-opacity": 0.3, stroke: colour };
         const middle = Math.max(left + half, Math.min((x1 + x2) / 2, width - half));
         return [

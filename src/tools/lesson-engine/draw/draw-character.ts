@@ -58,7 +58,8 @@ const bodies: { readonly [Name in Character]: Body } = {
 /** @param half Half of its width, in the units of the drawing. */
 export const drawCharacter = (look: Look, x: number, y: number, half: number, palette: Palette): readonly Shape[] => {
   const { mood, colour, isSolid, lines } = look;
-  const [body, scale] = [bodies[look.as], half / 24];
+  const body = bodies[look.as];
+  const scale = half / 24;
   const top = [11, 2, -2][lines.length]!;
   const isDown = mood === "crashed";
   const ink = {

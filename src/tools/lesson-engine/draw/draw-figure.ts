@@ -19,8 +19,12 @@ export interface Playhead {
 }
 
 const contextOpacity = 0.3;
-/** The rows of play in which the view scrolls, in which a dot appears, and in which a message's label does. */
-const [scrollRows, appearRows, labelRows] = [0.6, 0.15, 0.3];
+/** The view scrolls while this many rows play. */
+const scrollRows = 0.6;
+/** A dot appears while this many rows play. */
+const appearRows = 0.15;
+/** A message's label appears while this many rows play. */
+const labelRows = 0.3;
 
 const clamped = (share: number): number => Math.max(0, Math.min(1, share));
 const eased = (share: number): number => share * share * (3 - 2 * share);
@@ -32,7 +36,8 @@ const group = (id: string, attributes: Shape["attributes"], ...shapes: readonly 
 const drawArrow = ({ id, fate, tone, isCurrent }: Arrow, segment: Segment, palette: Palette): Shape => {
   const { x1, y1, x2, y2 } = segment;
   const stroke = palette[tone];
-  const [cos, sin] = [(x2 - x1) / lengthOf(segment), (y2 - y1) / lengthOf(segment)];
+  const cos = (x2 - x1) / lengthOf(segment);
+  const sin = (y2 - y1) / lengthOf(segment);
   const dashes = fate === "in transit" ? { "stroke-dasharray": "6 5" } : {};
   const end =
     fate === "lost"
@@ -49,7 +54,9 @@ const drawArrow = ({ id, fate, tone, isCurrent }: Arrow, segment: Segment, palet
 
 const drawDot = (point: Point, grid: Grid, palette: Palette): readonly Shape[] => {
   const { isAtFault, isCurrent, stamp } = point;
-  const [cx, cy, r] = [grid.xOf(point.lane), grid.yOf(point.row), radiusOf(point, grid)];
+  const cx = grid.xOf(point.lane);
+  const cy = grid.yOf(point.row);
+  const r = radiusOf(point, grid);
   const colour = palette[isAtFault ? "bad" : point.tone];
   const [fill, ink] = isCurrent || isAtFault ? [colour, palette.surface] : [palette.surface, colour];
   return [
@@ -101,7 +108,8 @@ const topRowAt = ({ figure, topRow }: Scene, { row, startRow, before }: Playhead
 
 /** The whole way of a message. One of an earlier step has only the way that is drawn so far. */
 const routeOf = (arrow: Arrow, scene: Scene, playhead: Playhead): Segment => {
-  const [segment, old] = [scene.segments.get(arrow.id)!, playhead.before?.segments.get(arrow.id)];
+  const segment = scene.segments.get(arrow.id)!;
+  const old = playhead.before?.segments.get(arrow.id);
   if (old === undefined) {
     // A loss must not show before the student has made it.
     const [x2, y2] = along(segment, (scene.grid.xOf(arrow.to) - segment.x1) / (segment.x2 - segment.x1));
@@ -114,7 +122,8 @@ const routeOf = (arrow: Arrow, scene: Scene, playhead: Playhead): Segment => {
 /** The box of a message's label. One of an earlier step glides to its new place. */
 const labelBoxOf = ({ id }: Arrow, { labels }: Scene, { before, row, startRow }: Playhead): Box | undefined => {
   const box = labels.get(id)?.box;
-  const [old = box, share] = [before?.labels.get(id)?.box, clamped((row - startRow) / labelRows || 0)];
+  const old = before?.labels.get(id)?.box ?? box;
+  const share = clamped((row - startRow) / labelRows || 0);
   return box && { ...box, x: between(old!.x, box.x, share), y: between(old!.y, box.y, share) };
 };
 
@@ -138,7 +147,8 @@ interface Routes extends Extras {
 /** Shows faintly where messages are going, and where they can be touched. */
 export const drawRoutes = (arrows: readonly Arrow[], scene: Scene, playhead: Playhead, palette: Palette): Routes => {
   const { headHeight, height, yOf } = scene.grid;
-  const [ways, top] = [arrows.map((arrow) => routeOf(arrow, scene, playhead)), yOf(topRowAt(scene, playhead) - 0.5)];
+  const ways = arrows.map((arrow) => routeOf(arrow, scene, playhead));
+  const top = yOf(topRowAt(scene, playhead) - 0.5);
   const points = placeHandles(ways, labelBoxesAt(scene, playhead), top);
   const colourOf = (at: number): string => palette[arrows[at]!.tone];
   return {
@@ -150,7 +160,8 @@ export const drawRoutes = (arrows: readonly Arrow[], scene: Scene, playhead: Pla
 
 /** A message on its way. The arrow grows, but its label appears at its own place, where it hides no other. */
 const drawMessage = (arrow: Arrow, scene: Scene, playhead: Playhead, palette: Palette): readonly [Shape?, Shape?] => {
-  const [segment, label] = [scene.segments.get(arrow.id)!, scene.labels.get(arrow.id)];
+  const segment = scene.segments.get(arrow.id)!;
+  const label = scene.labels.get(arrow.id);
   const old = playhead.before?.segments.get(arrow.id);
   const isOld = old === undefined ? arrow.endRow <= playhead.startRow : old.x2 === segment.x2 && old.y2 === segment.y2;
   const progress = isOld ? 1 : progressOf(arrow, scene.figure, playhead);
@@ -174,7 +185,8 @@ const drawMessage = (arrow: Arrow, scene: Scene, playhead: Playhead, palette: Pa
 const drawEvent = (point: Point, { labels, grid }: Scene, row: number, palette: Palette): readonly [Shape?, Shape?] => {
   const opacity = clamped(1 + (row - point.row) / appearRows);
   if (opacity === 0) return [];
-  const [label, colour] = [labels.get(point.id), palette[point.isAtFault ? "bad" : point.tone]];
+  const label = labels.get(point.id);
+  const colour = palette[point.isAtFault ? "bad" : point.tone];
   const dot = group(point.id, { opacity }, ...drawDot(point, grid, palette));
   if (label === undefined) return [dot];
   const drawn = drawLabel(

@@ -28,7 +28,8 @@ const plotOf = ({ x, y, lines }: GraphView, { width: room, size }: Pen): Plot =>
 };
 
 const drawAxes = ({ x, y, spans = [] }: GraphView, plot: Plot, { size, palette }: Pen): readonly Shape[] => {
-  const [right, bottom] = [plot.x + plot.width, plot.y + plot.height];
+  const right = plot.x + plot.width;
+  const bottom = plot.y + plot.height;
   const style = { size: size - 1, fill: palette.plain };
   const line = (d: string, stroke: string): Shape => shape("path", { d, stroke, fill: "none" });
   return [

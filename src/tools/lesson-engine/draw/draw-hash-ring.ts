@@ -53,10 +53,12 @@ export const drawHashRing = ({ size: positions, nodes, items }: RingView, pen: P
     const box = { x: x - side / 2, y: y - side * 0.42, width: side, height: side * 0.84 };
     return [shape("rect", { ...box, rx: 6, fill: palette.surface }), ...drawCell(cell, box, isFilled, pen)];
   };
-  const [inner, outer] = [radius - nodeSide * 0.6 - side * 0.45, radius + side * 1.1];
+  const inner = radius - nodeSide * 0.6 - side * 0.45;
+  const outer = radius + side * 1.1;
   const labelAngles = (marks: readonly { readonly at: number }[], distance: number, room: number) =>
     spreadAround(marks.map(turnsOf), (room * 1.15) / (2 * Math.PI * distance));
-  const [nodeAngles, itemAngles] = [labelAngles(nodes, inner, nodeSide), labelAngles(items, outer, side)];
+  const nodeAngles = labelAngles(nodes, inner, nodeSide);
+  const itemAngles = labelAngles(items, outer, side);
   const arcs = nodes.map((node) => {
     const others = nodes.filter((other) => other !== node && (node.isPlanned || !other.isPlanned));
     const length = Math.min(1, ...others.map((other) => wrapped(turnsOf(node) - turnsOf(other)) || 1));
@@ -65,7 +67,9 @@ export const drawHashRing = ({ size: positions, nodes, items }: RingView, pen: P
     return arc(turnsOf(node) - length, turnsOf(node), distance, { stroke: colourOf(node), ...paint });
   });
   const nodeShapes = (nodes.length > namedNodesMax ? [] : nodes).flatMap((node, at) => {
-    const [turns, angle, fill] = [turnsOf(node), nodeAngles[at]!, colourOf(node)];
+    const turns = turnsOf(node);
+    const angle = nodeAngles[at]!;
+    const fill = colourOf(node);
     const paint = { stroke: fill, "stroke-width": 3 };
     const position = text(`${node.at}`, ...pointAt(angle, inner - (nodeSide + side) * 0.55), {
       size: size - 1,
@@ -82,7 +86,8 @@ export const drawHashRing = ({ size: positions, nodes, items }: RingView, pen: P
     ];
   });
   const itemShapes = items.flatMap((item, at) => {
-    const [[cx, cy], middle] = [pointAt(turnsOf(item), radius), pointAt(itemAngles[at]!, outer)];
+    const [cx, cy] = pointAt(turnsOf(item), radius);
+    const middle = pointAt(itemAngles[at]!, outer);
     return [
       spoke([cx, cy], middle, { stroke: colourOf(item) }),
       shape("circle", { cx, cy, r: 2.2, fill: palette.surface }),

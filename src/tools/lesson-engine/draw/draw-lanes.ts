@@ -45,7 +45,8 @@ const drawNames = ({ lanes, bands }: Figure, grid: Grid, palette: Palette): read
   lanes.flatMap((title, lane) => {
     const { fontSize, linesOf, headHeight } = grid;
     const band = bands.find((one) => one.lane === lane && one.toRow === undefined);
-    const [name, role] = [linesOf(title, fontSize + 1), band === undefined ? [] : linesOf(band.text, fontSize - 1)];
+    const name = linesOf(title, fontSize + 1);
+    const role = band === undefined ? [] : linesOf(band.text, fontSize - 1);
     const top = grid.hasRoles ? grid.characterHeight + 2 : headHeight - 3 - name.length * (fontSize + 3);
     return [
       ...name.map((line) => ({ line, size: fontSize + 1, fill: palette.text })),
@@ -77,7 +78,8 @@ export const wallsOf = (
     .filter(({ toRow = Number.POSITIVE_INFINITY }) => toRow > topRow)
     .map((cut) => ({ x: grid.xOf(cut.afterLane + 0.5), ...heightsOf(cut, grid, topRow) }))
     .map((wall) => {
-      const [width, height] = [widthOf(wallWord, grid.fontSize) + 10, grid.fontSize + 6];
+      const width = widthOf(wallWord, grid.fontSize) + 10;
+      const height = grid.fontSize + 6;
       const top = Math.max(grid.yOf(topRow - 0.5), wall.y1 - height / 2);
       const bar = summaries.find(({ row }) => row >= topRow && Math.abs(grid.yOf(row) - top) < 2 * height);
       const y = bar === undefined ? top : grid.yOf(bar.row) + height * 0.75;
@@ -86,7 +88,9 @@ export const wallsOf = (
 
 export const drawLanes = (figure: Figure, grid: Grid, topRow: number, palette: Palette): readonly Shape[] => [
   ...figure.lanes.map((_name, lane) => {
-    const [x, y1, y2] = [grid.xOf(lane), grid.yOf(topRow - 0.5), grid.yOf(topRow + grid.rowsInView)];
+    const x = grid.xOf(lane);
+    const y1 = grid.yOf(topRow - 0.5);
+    const y2 = grid.yOf(topRow + grid.rowsInView);
     return shape("line", { x1: x, x2: x, y1, y2, stroke: palette.lane, "stroke-width": 2 });
   }),
   ...figure.bands.flatMap((band) => drawBand(band, grid, topRow, palette)),

@@ -5,12 +5,17 @@ import { type Drawing, moved, stacked, text, widthOf, wrapped } from "./shapes.t
 
 /** Lays items out in lines that wrap like text. The items that the step added are drawn filled. */
 const drawItems = (items: readonly Cell[], before: readonly Cell[] | undefined, between: string, pen: Pen): Drawing => {
-  const [height, gap] = [pen.size * 2, between === "" ? 5 : pen.size * 1.4];
-  let [x, y] = [1, 2];
+  const height = pen.size * 2;
+  const gap = between === "" ? 5 : pen.size * 1.4;
+  let x = 1;
+  let y = 2;
   const count = (cells: readonly Cell[], item: Cell): number => cells.filter((one) => equal(one, item)).length;
   const shapes = items.flatMap((item, at) => {
     const width = Math.min(widthOf(item.text, pen.size) + 14, pen.width - 2);
-    if (x > 1 && x + width + gap > pen.width) [x, y] = [1, y + height + 6];
+    if (x > 1 && x + width + gap > pen.width) {
+      x = 1;
+      y = y + height + 6;
+    }
     const box = { x, y, width, height };
     x += width + gap;
     const isNew = before !== undefined && count(items.slice(0, at), item) >= count(before, item);

@@ -35,7 +35,9 @@ export const drawLogs = ({ rows }: LogsView, before: LogsView | undefined, pen: 
   const left = isCompact ? namesWidth(rows, pen) + size : widthOf("★ follower, term 1", size);
   const slots = Math.min(longest, Math.max(slotsMin, Math.floor((width - left) / (size * 3))));
   const skipped = longest - slots;
-  const [pitch, height, gap] = [(width - left - 2) / slots, size * (isCompact ? 2.5 : 3), isCompact ? 5 : 20];
+  const pitch = (width - left - 2) / slots;
+  const height = size * (isCompact ? 2.5 : 3);
+  const gap = isCompact ? 5 : 20;
   const boxOf = (row: number, at: number): Box => ({
     x: left + Math.max(0, at - skipped) * pitch + 3,
     y: size * 1.8 + row * (height + gap),
@@ -54,7 +56,8 @@ export const drawLogs = ({ rows }: LogsView, before: LogsView | undefined, pen: 
             text(role.text, 0, y + height * 0.75, { ...style, size: size - 1, fill: palette[role.tone ?? "plain"] }),
           ]),
       ...shown.flatMap((at) => {
-        const [entry, box] = [entries[at], boxOf(row, at)];
+        const entry = entries[at];
+        const box = boxOf(row, at);
         if (entry === undefined) return rectangle(box, { fill: "none", stroke: palette.shade });
         const note = isCompact ? [] : replacedNote(entry, before?.rows[row]?.entries[at], box, pen);
         return [...drawCell(entry, box, at < commitIndex, isCompact ? { ...pen, size: size * 0.88 } : pen), ...note];

@@ -5,7 +5,8 @@ import { drawCharacter } from "./draw-character.ts";
 import type { Palette } from "./palette.ts";
 import { type Drawing, rectangle, sizeToFit, text } from "./shapes.ts";
 
-const [textSize, scaleMax] = [12, 1.25];
+const textSize = 12;
+const scaleMax = 1.25;
 
 type Filled = Extract<Mark, { readonly kind: "box" | "line" }>;
 
@@ -22,9 +23,11 @@ export const drawLine = (line: Mark & { readonly kind: "line" }, colour: string)
   if (end === "closed") return [shape("polygon", { ...paintOf(line, colour), ...pen })];
   const stroke = shape("polyline", { ...paintOf(line, colour), ...pen, fill: "none" });
   if (end === undefined) return [stroke];
-  const [[fromX, fromY], [x, y]] = [points.at(-2)!, points.at(-1)!];
+  const [fromX, fromY] = points.at(-2)!;
+  const [x, y] = points.at(-1)!;
   const length = Math.sqrt((x - fromX) * (x - fromX) + (y - fromY) * (y - fromY)) || 1;
-  const [cos, sin] = [(x - fromX) / length, (y - fromY) / length];
+  const cos = (x - fromX) / length;
+  const sin = (y - fromY) / length;
   const transform = `matrix(${[cos, sin, -sin, cos, x, y].join(" ")}) scale(${0.7 + width / 5})`;
   return [stroke, shape("path", { d: "M2 0-7-4V4Z", fill: colour, transform })];
 };

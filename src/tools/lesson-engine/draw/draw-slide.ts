@@ -6,7 +6,9 @@ import { layOutScenes } from "./lay-out-scene.ts";
 import { printPalette as palette } from "./palette.ts";
 import { type Drawing, moved, stacked, svgOf, type TextStyle, text, widthOf, wrapped } from "./shapes.ts";
 
-const [width, margin, figureWidth] = [1280, 32, 740];
+const width = 1280;
+const margin = 32;
+const figureWidth = 740;
 
 const paragraph = (content: string, style: TextStyle): Drawing => {
   const lines = wrapped(content, (width - 2 * margin) / widthOf("x", style.size));
@@ -17,7 +19,8 @@ const paragraph = (content: string, style: TextStyle): Drawing => {
 
 /** The names of events keep their colours, and stay on one line. */
 const drawCaption = ({ caption }: Frame): Drawing => {
-  const [size, pitch] = [17, 25];
+  const size = 17;
+  const pitch = 25;
   const words = caption.flatMap(({ text: content, tone }) =>
     (tone === undefined ? content.split(/(?<= )/) : [content]).map((word) => ({ word, tone })),
   );

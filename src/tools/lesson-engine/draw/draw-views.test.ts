@@ -89,7 +89,8 @@ it("a line grows evenly between two samples, but does not slide into a jump", ()
 });
 
 it("a slide with each kind of view and of mark has this geometry", async () => {
-  const [a, b] = [{ text: "a" }, { text: "b", tone: "bad" }] as const;
+  const a = { text: "a" } as const;
+  const b = { text: "b", tone: "bad" } as const;
   const views = [
     { kind: "table", columns: ["x", "y"], rows: [{ name: "p", cells: [a, b] }] },
     { kind: "logs", rows: [{ name: "p", role: a, entries: [a, b], commitIndex: 1 }] },

@@ -38,7 +38,10 @@ const wallBefore = ({ from, to, sentRow }: Arrow, { cuts }: Figure): number | un
 
 /** A message that does not arrive ends before the receiver's lane. */
 const segmentOf = (arrow: Arrow, figure: Figure, grid: Grid): Segment => {
-  const [x1, y1, x2, y2] = [grid.xOf(arrow.from), grid.yOf(arrow.sentRow), grid.xOf(arrow.to), grid.yOf(arrow.endRow)];
+  const x1 = grid.xOf(arrow.from);
+  const y1 = grid.yOf(arrow.sentRow);
+  const x2 = grid.xOf(arrow.to);
+  const y2 = grid.yOf(arrow.endRow);
   const wall = arrow.fate === "delivered" ? undefined : wallBefore(arrow, figure);
   if (wall !== undefined) return { x1, y1, x2: grid.xOf(wall + 0.5) - Math.sign(x2 - x1) * 10, y2 };
   if (arrow.fate !== "delivered") return { x1, y1, x2: x2 - Math.sign(x2 - x1) * 0.2 * grid.lanePitch, y2 };
@@ -88,7 +91,9 @@ const keepsOrder = ({ y, height }: Box, point: Point, all: readonly Point[], gri
 const pointLabel = (point: Point, all: readonly Point[], grid: Grid): Wish => {
   const content = folded(point.detail === undefined ? point.text : `${point.text}\n${point.detail}`, grid);
   const [width, height] = sizeOf(content, grid);
-  const [x, y, r] = [grid.xOf(point.lane), grid.yOf(point.row), radiusOf(point, grid) + 6];
+  const x = grid.xOf(point.lane);
+  const y = grid.yOf(point.row);
+  const r = radiusOf(point, grid) + 6;
   const sides = x <= grid.width / 2 ? [-1, 1] : [1, -1];
   const beside = [0, -height, height].flatMap((by) =>
     sides.map((side) => boxAround(x + side * (r + width / 2), y + by, width, height)),
@@ -205,7 +210,8 @@ export const layOutScene = (figure: Figure, grid: Grid, topRow: number, before?:
     const box = isNeeded(mark) ? placer.place(boxes, segment) : placer.placeIfClear(boxes, segment);
     if (box !== undefined) labels.set(mark.id, { text, box });
   };
-  const [needed, context] = [marks.filter(isNeeded), marks.filter((mark) => !isNeeded(mark))];
+  const needed = marks.filter(isNeeded);
+  const context = marks.filter((mark) => !isNeeded(mark));
   placer.avoided = context.flatMap((mark) => old.get(mark)?.box ?? []);
   needed.forEach(keep);
   needed.filter(({ id }) => !labels.has(id)).forEach(place);

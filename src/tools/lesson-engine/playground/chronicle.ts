@@ -10,7 +10,8 @@ import type { LiveFlight } from "./traffic.ts";
 type Open<Range> = Omit<Range, "toRow"> & { toRow: number | undefined };
 
 /** How much of the past a clip has. */
-const [pastRows, pastLines] = [16, 8];
+const pastRows = 16;
+const pastLines = 8;
 /** Where time is drawn to scale, a longer gap is shortened to this. */
 const gapRowsMax = 8;
 
@@ -170,7 +171,8 @@ export class Chronicle {
     const rows = this.#rowsOf(flight);
     rows.end = rows.sent === this.#row() ? rows.sent + 0.8 : this.#row();
     if (name === "lost" && this.lines.at(-1)?.kind === "action" && this.lines.at(-1)!.atUs === agenda.now) return;
-    const [from, to] = [arena.board.lanes[flight.from], arena.board.lanes[flight.to]];
+    const from = arena.board.lanes[flight.from];
+    const to = arena.board.lanes[flight.to];
     const lost = name === "node is down" ? `finds ${to} down` : `to ${to} is lost`;
     const text = kind === "deliver" ? `${to} receives “${flight.text}” from ${from}.` : `“${flight.text}” ${lost}.`;
     this.lines.push({ kind: "message", atUs: agenda.now, text });

@@ -43,12 +43,14 @@ const tooLong = `This run is as long as a playground allows. ${restart}`;
 export const driveRun = (arena: Arena, player: Player, watcher: Watcher): DrivenRun => {
   const opening = new DeedPlayer(arena.opening, true);
   let events: TraceEvent[] = [];
-  let [hasActed, limit] = [false, ""];
+  let hasActed = false;
+  let limit = "";
   const closeInstant = (): number | undefined => {
     const nextUs = Math.min(run.agenda.dueUs, (run.startUs === undefined ? opening : player).wakesUs);
     if (events.length > 0) chronicle.close(run.snapshot);
     const next = run.startUs === undefined ? nextUs : watcher.after({ run, chronicle, events, hasActed, nextUs });
-    [events, hasActed] = [[], false];
+    events = [];
+    hasActed = false;
     if (next === undefined || !Number.isFinite(next)) return undefined;
     return next;
   };

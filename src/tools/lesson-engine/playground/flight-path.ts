@@ -6,7 +6,8 @@ export const shareAt = ({ path }: Pick<Flight, "path">, atUs: number): number =>
     0,
     path.findLastIndex((key) => key.atUs <= atUs),
   );
-  const [from, to] = [path[at]!, path[at + 1]];
+  const from = path[at]!;
+  const to = path[at + 1];
   if (to === undefined || atUs <= from.atUs) return from.share;
   return from.share + ((to.share - from.share) * (atUs - from.atUs)) / (to.atUs - from.atUs);
 };

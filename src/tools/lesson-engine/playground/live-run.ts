@@ -53,7 +53,8 @@ export class LiveRun {
     this.simulation = new Simulation(runInputOf(instant, source, choices, { ...options, agenda: this.agenda }));
     this.#controls = controlsOf(this.simulation);
     const { trace, violations } = this.#controls;
-    [this.events, this.violations] = [trace.events, violations];
+    this.events = trace.events;
+    this.violations = violations;
     this.labeller = labellerOf(arena.picture, viewOf(trace));
   }
 

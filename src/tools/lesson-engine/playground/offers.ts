@@ -206,7 +206,8 @@ const partitionDraft = (run: LiveRun, node: number, name: string, { names }: Sna
 
 export const laneChoices = (run: LiveRun, lane: number, snapshot: Snapshot): readonly Choice[] => {
   const { picture, board } = run.arena;
-  const [name, node] = [board.lanes[lane]!, processOf(picture, lane)];
+  const name = board.lanes[lane]!;
+  const node = processOf(picture, lane);
   // A lane may also stand for something that is no process, such as a clock.
   const isKnown = picture.processes !== undefined || board.lanes.length === snapshot.names.length;
   const isProcess = isKnown && node < snapshot.names.length;

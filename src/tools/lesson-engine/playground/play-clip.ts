@@ -17,8 +17,10 @@ import { isHeld, isWaiting } from "./traffic.ts";
 
 /** A clip costs as much as the run before it, so the clips of a long run are longer. */
 const instantsMaxOf = ({ events }: LiveRun): number => 16 + events.length / 250;
-/** The views are drawn this often in a second, and at most `samplesMax` times between two instants. */
-const [samplesPerSecond, samplesMax] = [4, 24];
+/** The views are drawn this often in a second. */
+const samplesPerSecond = 4;
+/** The limit between two instants. */
+const samplesMax = 24;
 /** The length of a clip of a live playground in which nothing is pending. */
 const idleSeconds = 6;
 
@@ -110,12 +112,16 @@ class ClipRecorder implements Watcher {
     const { isLive, board } = this.#arena;
     this.isAtRest = !Number.isFinite(nextUs) && !isLive;
     if (isFirst || hasActed || events.length > 0) {
-      const [before, judgement] = [this.#judgement, judgeRun(run)];
-      [this.#judgement, this.#lastInstantUs] = [judgement, now];
+      const before = this.#judgement;
+      const judgement = judgeRun(run);
+      this.#judgement = judgement;
+      this.#lastInstantUs = now;
       this.beats.push(beatOf(run));
       // A checker of histories speaks only when the run ends, so an answer to a client ends the clip too.
       const isDecisive = hasActed || !equal(before, judgement) || events.some(({ kind }) => kind === "answer");
-      if (isFirst ? this.#isStill : isDecisive || ++this.#instants >= instantsMaxOf(run)) return undefined;
+      if (isFirst ? this.#isStill : isDecisive) return undefined;
+      if (!isFirst) this.#instants++;
+      if (this.#instants >= instantsMaxOf(run)) return undefined;
     }
     const untilUs = Number.isFinite(nextUs) ? nextUs : this.#lastInstantUs + idleSeconds * board.usPerSecond;
     if (this.isAtRest || now >= untilUs) return undefined;

@@ -131,7 +131,9 @@ export class DeedPlayer implements Player {
 
   #advance(): void {
     this.#next++;
-    [this.#begun, this.#targets, this.#refusal] = [undefined, undefined, ""];
+    this.#begun = undefined;
+    this.#targets = undefined;
+    this.#refusal = "";
   }
 
   #isOver(until: (Deed & { kind: "wait" })["until"], run: LiveRun, { lines }: Chronicle): boolean {

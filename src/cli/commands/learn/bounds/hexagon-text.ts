@@ -41,7 +41,8 @@ const nameOf = (node: NodeId): string => `g${node + 1}`;
 const arrow = ({ from, to, order }: Run["messages"][number], ascii: boolean): string => {
   const [line, right, left, lane, dot, starts, ends, crosses] = ascii ? "-><|o|||" : "─▸◂│●├┤┼";
   const cells = Array.from({ length: runWidth }, (_, at) => (at % laneWidth === 0 ? lane! : " "));
-  const [first, last] = [Math.min(from, to) * laneWidth, Math.max(from, to) * laneWidth];
+  const first = Math.min(from, to) * laneWidth;
+  const last = Math.max(from, to) * laneWidth;
   for (let at = first + 1; at < last; at++) cells[at] = at % laneWidth === 0 ? crosses! : line!;
   cells[from * laneWidth] = from < to ? starts! : ends!;
   cells[to * laneWidth] = dot!;

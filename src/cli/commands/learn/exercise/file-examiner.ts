@@ -77,7 +77,8 @@ const explain = async (
   grading: GradingWithParts,
   pool: WorkerPool,
 ): Promise<Explanation> => {
-  const [explanation, { replay: text }] = [explanationOf(evidence, trial.test, grading), evidence];
+  const explanation = explanationOf(evidence, trial.test, grading);
+  const { replay: text } = evidence;
   if (text === undefined || explanation.diagram === undefined) return explanation;
   const replay = parseReplay(text);
   const task: ReplayTask = { ...commonTask(trial), kind: "replay", text, replay, drawing: pageDrawing, trace: false };

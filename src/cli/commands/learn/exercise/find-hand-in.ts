@@ -53,11 +53,13 @@ const sourceName = /\.(?:[cm]?[jt]s|txt)$/i;
 
 /** The source files and archives below a folder, or undefined if it has too many entries. Links may lead to another student's. */
 const sourcesIn = (top: string): readonly string[] | undefined => {
-  const [folders, sources] = [[top], [] as string[]];
+  const folders = [top];
+  const sources: string[] = [];
   let entries = 0;
   for (const folder of folders)
     for (const entry of readdirSync(folder, { withFileTypes: true })) {
-      if (++entries > folderEntriesMax) return undefined;
+      entries++;
+      if (entries > folderEntriesMax) return undefined;
       if (entry.name.startsWith(".") || entry.name === "node_modules") continue;
       if (entry.isDirectory()) folders.push(join(folder, entry.name));
       else if (entry.isFile() && [sourceName, archiveName].some((name) => name.test(entry.name)))
@@ -75,7 +77,8 @@ type HandIn = Extract<Entry, { readonly kind: "hand-in" }>;
 const outermostOf = async (found: readonly HandIn[]): Promise<HandIn | undefined> => {
   if (found.length === 1) return found[0];
   if (found.length > handInsComparedMax) return undefined;
-  const [imported, contents] = [new Set<string>(), new Map<HandIn, string>()];
+  const imported = new Set<string>();
+  const contents = new Map<HandIn, string>();
   for (const handIn of found) {
     const { files } = await partsOf(handIn.source, handIn.exercise);
     for (const name of [...files.keys()].slice(1)) imported.add(join(dirname(handIn.source), name));

@@ -80,7 +80,8 @@ export const closingText = (grade: Grade, grading: Omit<Grading, "file">, termin
 
 /** Why a file lost points. A file that failed one test counts as failed, so this also names an undecided test. */
 export const reasonText = (grade: Grade): string => {
-  const [deciding, undecided] = [decidingResult(grade), undecidedResult(grade)];
+  const deciding = decidingResult(grade);
+  const undecided = undecidedResult(grade);
   if (undecided === undefined || deciding?.outcome !== "violated") return deciding?.summary ?? "";
   return `${deciding.summary}. The score may be too low, because the test ${undecided.test} is undecided: ${undecided.summary}`;
 };

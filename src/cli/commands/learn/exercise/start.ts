@@ -18,7 +18,8 @@ const writing = <Result>(path: string, write: () => Result): Result => {
 export const start = async (given: string, { dir }: { readonly dir: string }): Promise<void> => {
   const exercise = await loadExercise(given);
   const { name } = exercise;
-  const [source, task] = [join(dir, `${name}.ts`), join(dir, `${name}.md`)];
+  const source = join(dir, `${name}.ts`);
+  const task = join(dir, `${name}.md`);
   const files = new Map([
     [source, exercise.starter],
     [task, taskText(exercise, given)],

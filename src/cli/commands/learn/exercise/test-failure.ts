@@ -41,7 +41,8 @@ export const explanationOf = (
   test: ExerciseTest,
   grading: GradingWithParts,
 ): Explanation => {
-  const [{ parts, drawing, drawsImages }, again] = [grading, commandFor(search, test, grading)];
+  const { parts, drawing, drawsImages } = grading;
+  const again = commandFor(search, test, grading);
   if (search.kind === "budget") {
     const rows = { brief: true, rowsMax: budgetRowsMax, rowsLast: budgetRowsMax / 2 };
     const diagram = drawDiagram(readTrace(trace!), { ...drawing, ...rows }).trimEnd();

@@ -51,7 +51,8 @@ export const compileScenarioFile = async (argument: string, given?: string): Pro
     // build, the hash may describe newer sources than those that were compiled.
     const version = digestOf(bundle.hash + bundle.code);
     const url = `/file/${version}/${encodeURIComponent(basename(path))}`;
-    const [id, sourceLines] = [`file:${bundle.hash}`, sourceLinesOf(bundle)];
+    const id = `file:${bundle.hash}`;
+    const sourceLines = sourceLinesOf(bundle);
     const description = { path: argument, id, url, version, name, exercise: exercise?.name, sourceLines };
     return { description, code: bundle.code, inputs: [resolve(path), ...bundle.inputs] };
   } catch (thrown) {

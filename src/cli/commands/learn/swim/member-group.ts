@@ -102,9 +102,13 @@ export class MemberGroup {
     const lost = relay.lostProcess();
     if (lost !== undefined) throw new CliError(exitUnavailable, `a member failed: ${lost}.`);
     for (const { kind, node: self = 0, at: atMs, name, data } of relay.takeEvents()) {
-      if (kind === "crash") [this.#lists[self], this.#crashedAtMs] = [null, atMs];
+      if (kind === "crash") {
+        this.#lists[self] = null;
+        this.#crashedAtMs = atMs;
+      }
       if (kind !== "answer") continue;
-      const [[member, incarnation], status] = [data as readonly [NodeId, number], name as MemberStatus];
+      const [member, incarnation] = data as readonly [NodeId, number];
+      const status = name as MemberStatus;
       this.#lists[self]?.set(member, [member, status, incarnation]);
       this.onChange({ atMs, self, member, status, incarnation });
     }

@@ -18,7 +18,9 @@ import { causalPlayground } from "./causal.playground.ts";
 import { waitingCausalScenario } from "./causal.scenario.ts";
 import { fifoScenario } from "./fifo.scenario.ts";
 
-const [alice, bob, carol] = ["p0", "p1", "p2"];
+const alice = "p0";
+const bob = "p1";
+const carol = "p2";
 
 const says = (process: string, text: string): readonly Move[] => [
   calls(process, "broadcast", text),

@@ -5,7 +5,10 @@ import type { Snapshot } from "../../../../tools/simulator/index.ts";
 import { people } from "../../clocks/logical/stamped-events.setup.ts";
 import { type HeldAt, messageTone } from "./hold-back.views.ts";
 
-const [width, screenHeight, bubblesMax, heldMax] = [104, 152, 4, 3];
+const width = 104;
+const screenHeight = 152;
+const bubblesMax = 4;
+const heldMax = 3;
 const middleOf = (node: NodeId): number => 56 + 114 * node;
 const unquoted = (text: string): string => text.replace(/[“”]/g, "");
 
@@ -18,7 +21,8 @@ const bubblesAt = ({ events, atFault }: Snapshot, node: NodeId) =>
   });
 
 const screenOf = (snapshot: Snapshot, node: NodeId, counts: string): readonly Mark[] => {
-  const [x, isUp] = [middleOf(node), snapshot.isUp(node)];
+  const x = middleOf(node);
+  const isUp = snapshot.isUp(node);
   const bubbles = bubblesAt(snapshot, node)
     .slice(-bubblesMax)
     .map(({ isOwn, text, tone }, row): Mark => {
@@ -47,7 +51,9 @@ const screenOf = (snapshot: Snapshot, node: NodeId, counts: string): readonly Ma
 };
 
 const queueOf = (snapshot: Snapshot, node: NodeId, heldAt: HeldAt): readonly Mark[] => {
-  const [x, y, held] = [middleOf(node), screenHeight + 32, heldAt(snapshot, node)];
+  const x = middleOf(node);
+  const y = screenHeight + 32;
+  const held = heldAt(snapshot, node);
   const tray: Mark = { kind: "box", x, y, width, height: 48, fill: "none", isDashed: true };
   const [first] = held;
   if (first === undefined) return [tray, { kind: "text", x, y, text: "nothing held", size: 10, tone: "plain" }];

@@ -33,7 +33,10 @@ const chainSketch = ({ events, state }: Snapshot): Omit<Sketch, "kind"> => {
   });
   const blocks = [...new Map(published.map((chain) => [chain.map(nameOf).join(), chain])).values()].flatMap(
     (chain): readonly Mark[] => {
-      const [last, at, { x, y }, parent] = [chain.at(-1)!, chain.length - 1, spotOf(chain), spotOf(chain.slice(0, -1))];
+      const last = chain.at(-1)!;
+      const at = chain.length - 1;
+      const { x, y } = spotOf(chain);
+      const parent = spotOf(chain.slice(0, -1));
       const isKept = chains.some((one) => one[at]?.miner === last.miner);
       return [
         {

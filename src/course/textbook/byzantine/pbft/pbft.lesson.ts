@@ -135,7 +135,9 @@ const threeReplicas: readonly LessonStep[] = [
   },
 ];
 
-const [R1, R2, R3] = [replica(1), replica(2), replica(3)];
+const R1 = replica(1);
+const R2 = replica(2);
+const R3 = replica(3);
 
 const isBeforeLastPhase = (m: PbftMessage): boolean => m.kind !== "progress" && (m.kind !== "commit" || m.sequence < 2);
 

@@ -19,7 +19,9 @@ const settingsFor = (n: number) =>
   settingsOf({ replicas: [...Array(n).keys()], application: { init: () => null, apply: () => null } });
 
 const emptyDigest = settingsFor(1).digestOf([]);
-const [skip, wrongResult, forgery] = ["Say “skip” from now on", "Say “refused”", "Forge a request: “steal”"];
+const skip = "Say “skip” from now on";
+const wrongResult = "Say “refused”";
+const forgery = "Forge a request: “steal”";
 
 /** A request in the name of the client, whose id is the number of replicas. The traitor lacks the client's key. */
 const forgedBatch = (client: NodeId) => [
@@ -88,7 +90,8 @@ const pictureOf = (n: number, traitors: readonly NodeId[], hasCommits: boolean):
   const { quorum } = settingsFor(n);
   const columnOf = (node: NodeId, snapshot: Snapshot): readonly Cell[] => {
     const progress = progressOf(node, snapshot);
-    const [proposal, executed] = [proposalOf(node, snapshot), executedBy(node, snapshot)];
+    const proposal = proposalOf(node, snapshot);
+    const executed = executedBy(node, snapshot);
     const count = (votes = 0): Cell => (votes < quorum ? { text: `${votes}` } : { text: `${votes} ✔`, tone: "good" });
     return [
       { text: `${replicaOf(node, snapshot)?.view ?? 0}` },

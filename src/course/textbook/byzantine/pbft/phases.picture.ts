@@ -4,7 +4,8 @@ import type { Mark, Sketch } from "../../../../tools/lesson-engine/index.ts";
 import type { Snapshot, Tone } from "../../../../tools/simulator/index.ts";
 import { batchCell, progressOf } from "./pbft.views.ts";
 
-const [left, right] = [42, 338];
+const left = 42;
+const right = 338;
 
 const kindOf = ({ data }: TraceEvent): string => Object(data).kind;
 
@@ -25,7 +26,8 @@ interface Grid {
 const messagesOf = (sends: readonly TraceEvent[], events: readonly TraceEvent[], { xOf, yOf }: Grid): readonly Mark[] =>
   sends.map((send): Mark => {
     const hasArrived = events.some(({ kind, cause }) => kind === "deliver" && cause === send.id);
-    const [share, y] = [hasArrived ? 1 : 0.7, yOf(send.node)];
+    const share = hasArrived ? 1 : 0.7;
+    const y = yOf(send.node);
     const points = [
       [xOf(kindOf(send), 0.15), y],
       [xOf(kindOf(send), 0.15 + 0.7 * share), y + share * (yOf(send.peer) - y)],
@@ -75,7 +77,8 @@ export const phasesSketch = (
   const sends = events
     .slice(Math.max(0, change))
     .filter((event) => event.kind === "send" && phases.includes(kindOf(event)));
-  const [width, height] = [(right - left) / phases.length, 26 + 25 * lanes.length];
+  const width = (right - left) / phases.length;
+  const height = 26 + 25 * lanes.length;
   const xOf = (phase: string, share: number): number => left + width * (phases.indexOf(phase) + share);
   const yOf = (node: NodeId = 0): number => 40 + 25 * ((node + 1) % lanes.length);
   const latest = phases.findLast((phase) => sends.some((send) => kindOf(send) === phase));

@@ -17,7 +17,11 @@ export interface StampAxis<Stamp> {
   shorten?(label: string): string;
 }
 
-const [left, right, radius, eventsMax, ticksMax] = [58, sketchWidth - 16, 10, 14, 9];
+const left = 58;
+const right = sketchWidth - 16;
+const radius = 10;
+const eventsMax = 14;
+const ticksMax = 9;
 
 const rowOf = (node: number): number => 16 + 44 * node;
 
@@ -39,7 +43,8 @@ const arrowBetween = ([fromX, fromY]: Spot, [x, y]: Spot, isForward: boolean): r
 
 export const byStampSketch = <Stamp>(axis: StampAxis<Stamp>, { events }: Snapshot): Omit<Sketch, "kind"> => {
   const all = computationOf(events);
-  const [stamped, shown] = [stampedOf<Stamp>(events), all.slice(-eventsMax)];
+  const stamped = stampedOf<Stamp>(events);
+  const shown = all.slice(-eventsMax);
   const names = namesOf(all).map((name, at) => axis.shorten?.(stamped[at]!.text) ?? name);
   const numbers = stamped.map(({ stamp }) => axis.numberOf(stamp));
   const range = shown.map(({ number }) => numbers[number]!);
@@ -56,7 +61,8 @@ export const byStampSketch = <Stamp>(axis: StampAxis<Stamp>, { events }: Snapsho
   );
   const wrong = causes.filter(({ isForward }) => !isForward);
   const dots = shown.flatMap(({ number, node }): readonly Mark[] => {
-    const [[x, y], size] = [spotOf(number), 2 * radius];
+    const [x, y] = spotOf(number);
+    const size = 2 * radius;
     const tone = wrong.some(({ effect }) => effect === number) ? "bad" : hueOf(node + 1);
     const isCovered = shown.some(
       (one) => one.number > number && one.node === node && Math.abs(spotOf(one.number)[0] - x) < 14,

@@ -5,7 +5,9 @@ import { people, stampedOf } from "./stamped-events.setup.ts";
 import { vectorText } from "./vector.views.ts";
 import type { VectorStamp } from "./vector-clock.ts";
 
-const [cardWidth, cardStep, dotsWidth] = [108, 115, 70];
+const cardWidth = 108;
+const cardStep = 115;
+const dotsWidth = 70;
 
 export const vectorAt = ({ state }: Snapshot, node: number): VectorStamp =>
   state<{ readonly known: VectorStamp }>(node, "").known;
@@ -15,9 +17,12 @@ export const causalPastSketch = (snapshot: Snapshot): Omit<Sketch, "kind"> => {
   const counts = people.map((_, node) => events.filter((one) => one.node === node).length);
   const gap = Math.min(16, dotsWidth / Math.max(...counts, 1));
   const cardOf = (person: string, node: number): readonly Mark[] => {
-    const [left, known] = [1 + cardStep * node, vectorAt(snapshot, node)];
+    const left = 1 + cardStep * node;
+    const known = vectorAt(snapshot, node);
     const rows = counts.flatMap((count, other): readonly Mark[] => {
-      const [y, tone, size] = [35 + 18 * other, hueOf(other + 1), Math.max(1, gap - 4)];
+      const y = 35 + 18 * other;
+      const tone = hueOf(other + 1);
+      const size = Math.max(1, gap - 4);
       const dots = Array.from({ length: count }, (_, at): Mark => {
         const dot = { x: left + 20 + gap * (at + 0.5), y, width: size, height: size, radius: size / 2 };
         return { kind: "box", ...dot, tone, fill: at < known[other]! ? "solid" : "none" };

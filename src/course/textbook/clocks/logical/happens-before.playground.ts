@@ -8,7 +8,9 @@ import { clockCondition, relationPicture, timeOfDayPicture } from "./happens-bef
 import { moonScenario } from "./moon.scenario.ts";
 import { people, stampedOf } from "./stamped-events.setup.ts";
 
-const [alice, bob, carol] = [0, 1, 2];
+const alice = 0;
+const bob = 1;
+const carol = 2;
 const conversation = conversationOf(people, "works", () => "work");
 
 const tabledMax = 6;
@@ -28,7 +30,8 @@ const relationTable = (all: readonly CausalEvent[], names: readonly string[]): S
 /** How the earlier events relate to the latest one, and to each other. */
 const pastViews = ({ events }: Snapshot): readonly StateView[] => {
   const all = computationOf(events);
-  const [last, names] = [all.at(-1), namesOf(all)];
+  const last = all.at(-1);
+  const names = namesOf(all);
   const itemsOf = (isBefore: boolean) =>
     latest(
       all
@@ -75,7 +78,8 @@ const writesToCarol = ({ events }: Snapshot): boolean =>
 
 const hasChain = (snapshot: Snapshot): boolean => {
   const all = computationOf(snapshot.events);
-  const [first, last] = [all.find(({ node }) => node === alice), all.findLast(({ node }) => node === carol)];
+  const first = all.find(({ node }) => node === alice);
+  const last = all.findLast(({ node }) => node === carol);
   return first !== undefined && last !== undefined && happenedBefore(first, last) && !writesToCarol(snapshot);
 };
 

@@ -30,7 +30,8 @@ interface Planned {
 /** Three messages and two local events. The first event is A1, and the second is concurrent with it. */
 const movesOf = (seed: number): readonly Move[] => {
   const random = seeded(seed);
-  let [draws, sends] = [0, 0];
+  let draws = 0;
+  let sends = 0;
   const below = (bound: number): number => random.below("diagram", 0, draws++, bound);
   const plan: Planned[] = [
     ...links.toSpliced(below(links.length), 1).map(([node, to]) => ({ node, to })),
@@ -76,7 +77,8 @@ const tasksOf = <Stamp>(
 };
 
 const lamportWhy = (name: string, { node, stamp, carried }: Stamped<LamportStamp>, own?: LamportStamp): string => {
-  const [process, time] = [processName(node), own?.time ?? 0];
+  const process = processName(node);
+  const time = own?.time ?? 0;
   return carried === undefined
     ? `${name} receives nothing, so ${process} adds 1 to its counter: ${time} + 1 = ${stamp.time}.`
     : `${name} is a receipt. ${process}'s counter is ${time}, and the message carries ${carried.time}: max(${time}, ${carried.time}) + 1 = ${stamp.time}.`;
@@ -109,10 +111,12 @@ const comparisonOf = (one: VectorStamp, other: VectorStamp): string => {
 };
 
 const pairsOf = ({ events }: Snapshot, hasVectors: boolean): Drill & { readonly kind: "pair" } => {
-  const [all, stamped] = [computationOf(events), stampedOf<VectorStamp>(events)];
+  const all = computationOf(events);
+  const stamped = stampedOf<VectorStamp>(events);
   const names = namesOf(all);
   const pairOf = (one: CausalEvent, later: CausalEvent): EventPair => {
-    const [first, second] = [names[one.number]!, names[later.number]!];
+    const first = names[one.number]!;
+    const second = names[later.number]!;
     const isConcurrent = !happenedBefore(one, later);
     const path = isConcurrent ? [] : pathOf(all, one, later).map((number) => names[number]!);
     const reason = isConcurrent

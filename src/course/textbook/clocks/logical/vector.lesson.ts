@@ -6,8 +6,10 @@ import { vectorScenario } from "./vector.scenario.ts";
 
 const firstTitle = calls("A", "local", "title “Cat”");
 const photo = calls("B", "local", "add photo");
-const [sendFirst, receiveFirst] = [calls("A", "send", 1, "m1"), arrives("A", "B")];
-const [sendSecond, receiveSecond] = [calls("B", "send", 2, "m2"), arrives("B", "C")];
+const sendFirst = calls("A", "send", 1, "m1");
+const receiveFirst = arrives("A", "B");
+const sendSecond = calls("B", "send", 2, "m2");
+const receiveSecond = arrives("B", "C");
 const secondTitle = calls("C", "local", "title “Cats”");
 
 /** The student chooses who writes to Carol. `ifAlice` says why Alice is the wrong choice. */

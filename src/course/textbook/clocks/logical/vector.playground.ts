@@ -8,7 +8,9 @@ import { vectorPicture } from "./vector.picture.ts";
 import { comparisonViews, receiptViews, vectorText } from "./vector.views.ts";
 import { isVectorBefore, type VectorStamp } from "./vector-clock.ts";
 
-const [alice, bob, carol] = [0, 1, 2];
+const alice = 0;
+const bob = 1;
+const carol = 2;
 
 const editsOf = ({ events }: Snapshot) => stampedOf<VectorStamp>(events).filter(({ text }) => text.startsWith("edit"));
 

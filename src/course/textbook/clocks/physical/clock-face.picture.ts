@@ -16,7 +16,9 @@ export interface ClockFace {
   readonly span?: { readonly fromMs: number; readonly ms: number; readonly text: string; readonly tone: Tone };
 }
 
-const [faceY, radius, sectorCorners] = [72, 53, 24];
+const faceY = 72;
+const radius = 53;
+const sectorCorners = 24;
 
 export const clockFaceHeight = 162;
 
@@ -31,7 +33,8 @@ export const clockFaceMarks = (face: ClockFace): readonly Mark[] => {
     ({ kind: "box", x, y: faceY, width: 2 * size, height: 2 * size, radius: size }) as const;
   const stepMs = turnSeconds > 4 ? 500 : 100;
   const ticks = Array.from({ length: turnMs / stepMs }, (_, tick): Mark => {
-    const [ms, isSecond] = [tick * stepMs, (tick * stepMs) % 1_000 === 0];
+    const ms = tick * stepMs;
+    const isSecond = (tick * stepMs) % 1_000 === 0;
     return { kind: "line", points: [at(ms, radius), at(ms, radius - (isSecond ? 7 : 4))], width: isSecond ? 2 : 0.8 };
   });
   // A turn is shorter than a minute, so the face shows the seconds around its reading.

@@ -19,7 +19,8 @@ export const errorBound: LessonProperty = {
   holds: "The true offset lies within half of the delay from the estimate.",
 };
 
-const [server, client] = [0, 1];
+const server = 0;
+const client = 1;
 /** The client is drawn on the left, as in the textbook's figure. */
 const laneOf = (node: number): number => 1 - node;
 const lanes = ["client", "time server"];

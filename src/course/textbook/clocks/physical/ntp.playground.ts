@@ -17,7 +17,8 @@ import { ntpScenario } from "./ntp.scenario.ts";
 import { exchangeOf } from "./ntp.views.ts";
 import { type TimeMessage, timeServer } from "./time-server.ts";
 
-const [server, client] = [0, 1];
+const server = 0;
+const client = 1;
 
 /** The server always works for 10 ms, so that the timestamps are round numbers. */
 const scenario: AnyScenario = {
@@ -116,7 +117,8 @@ const coaching =
 const travelTimes = (snapshot: Snapshot): string => {
   const [sent, received, answered, returned] = exchangeOf(snapshot.events).map(({ at }) => at);
   if (returned === undefined) return "";
-  const [request, reply] = [msText(received! - sent!), msText(returned - answered!)];
+  const request = msText(received! - sent!);
+  const reply = msText(returned - answered!);
   return `Your request took ${request} and your reply ${reply}, so the estimate was ${msText(resultOf(snapshot)!.offset)}.`;
 };
 

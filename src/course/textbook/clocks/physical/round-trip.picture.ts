@@ -11,7 +11,9 @@ export type Stage = "delay" | "truth" | "bounds";
 
 type Part = readonly [name: string, ms: number, tone: Tone];
 
-const [assumedY, trueY, barHeight] = [28, 74, 24];
+const assumedY = 28;
+const trueY = 74;
+const barHeight = 24;
 
 const barOf = (parts: readonly Part[], left: number, y: number, scale: number): readonly Mark[] =>
   parts.map(([name, ms, tone], at): Mark => {
@@ -34,7 +36,9 @@ const roundTripOf = (requestMs: number, workMs?: number, replyMs?: number): read
 
 /** The gap between the assumed and the true moment at which the reply left. */
 const errorMarks = (assumedX: number, trueX: number, errorMs: number): readonly Mark[] => {
-  const [x, y, isExact] = [(assumedX + trueX) / 2, (assumedY + trueY) / 2, errorMs < 0.05];
+  const x = (assumedX + trueX) / 2;
+  const y = (assumedY + trueY) / 2;
+  const isExact = errorMs < 0.05;
   const tone = isExact ? "good" : "bad";
   const width = Math.max(1, Math.abs(trueX - assumedX));
   const text = isExact ? "no error" : `error ${numberText(errorMs)} ms`;
@@ -56,7 +60,8 @@ const boundMarks = ({ events, nowMs }: Snapshot): readonly Mark[] => {
   return [
     note("The offset must lie in each range:", 122),
     ...ranges.flatMap(({ offset, delay }, at): readonly Mark[] => {
-      const [y, text] = [141 + 18 * at, `${numberText(offset, 0)} ± ${numberText(delay / 2, 0)} ms`];
+      const y = 141 + 18 * at;
+      const text = `${numberText(offset, 0)} ± ${numberText(delay / 2, 0)} ms`;
       const label = at === 0 ? { x: xOf(offset) } : ({ x: xOf(offset + delay / 2) + 5, anchor: "start" } as const);
       return [
         { kind: "box", x: xOf(offset), y, width: 3.2 * delay, height: 15, tone: "teal" },
@@ -80,7 +85,8 @@ export const roundTripSketch = (stage: Stage, spanMs: number, snapshot: Snapshot
   const right = 1 + scale * totalMs;
   const assumed = (): readonly Mark[] => {
     if (answer === undefined) return totalMs > 0 ? barOf([["waiting", totalMs, "amber"]], 1, assumedY, scale) : [];
-    const [{ delay }, serverMs] = [estimateIn(answer), exchange[2]!.wall! - exchange[1]!.wall!];
+    const { delay } = estimateIn(answer);
+    const serverMs = exchange[2]!.wall! - exchange[1]!.wall!;
     const measured: readonly Part[] = [
       ["delay", delay, "teal"],
       ["server", serverMs, "plain"],

@@ -54,7 +54,8 @@ const acrossMidnight = (text: string) => [
   byStudent(at(2_000, injects({ kind: "leap-second" })), setting(text, "Repeat the last second")),
 ];
 
-const [onWall, onMonotonic] = [twoClocksPicture("wall", 4), twoClocksPicture("monotonic", 4)];
+const onWall = twoClocksPicture("wall", 4);
+const onMonotonic = twoClocksPicture("monotonic", 4);
 
 /** The program has not changed, so the faces get all the room. */
 const facesOnly: Picture = { ...onWall, views: () => [] };

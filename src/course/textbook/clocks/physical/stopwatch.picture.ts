@@ -58,7 +58,8 @@ const clockLabels = (events: readonly TraceEvent[], atMs: number): readonly [Eve
 };
 
 const eventLabel = (event: TraceEvent, before: readonly TraceEvent[]): EventLabel | null => {
-  const [task, correction] = [taskText(event), correctionText(event)];
+  const task = taskText(event);
+  const correction = correctionText(event);
   if (task === null && correction === undefined) return null;
   const [wall, monotonic] = clockLabels([...before, event], event.at);
   if (task !== null) return { text: task, tone: "purple", lane: laneOf.program, beside: [wall, monotonic] };
@@ -90,7 +91,8 @@ const uploadMarks = (trueMs: number | undefined, isWrong: boolean): readonly Mar
 /** Both clocks of one computer. The shaded angle is the duration that each of them gives for the latest upload. */
 const twoFaces = ({ events, nowMs, atFault }: Snapshot, turnSeconds: number): Omit<Sketch, "kind"> => {
   const [start, end] = latestTaskOf(events, 0);
-  const [now, trueMs] = [readingsAt(events, nowMs), start && (end?.at ?? nowMs) - start.at];
+  const now = readingsAt(events, nowMs);
+  const trueMs = start && (end?.at ?? nowMs) - start.at;
   const faces = (["wall", "monotonic"] as const).map((clock, side) => {
     const ms = start && (end?.[clock] ?? now[clock]) - start[clock]!;
     const tone = ms === undefined || Math.abs(ms - trueMs!) < 1 ? "purple" : "bad";
@@ -160,7 +162,8 @@ const monotonicFaces = ({ events, nowMs }: Snapshot): Omit<Sketch, "kind"> => {
   const faces = events
     .filter(({ kind }) => kind === "boot")
     .map(({ node = 0, monotonic = 0 }) => {
-      const [readingMs, fromMs] = [monotonic + nowMs, latestTaskOf(events, node)[0]?.monotonic];
+      const readingMs = monotonic + nowMs;
+      const fromMs = latestTaskOf(events, node)[0]?.monotonic;
       const ms = readingMs - (fromMs ?? 0);
       return {
         name: `computer ${"AB"[node]}`,

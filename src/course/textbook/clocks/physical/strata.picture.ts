@@ -4,7 +4,10 @@ import type { Snapshot } from "../../../../tools/simulator/index.ts";
 import { numberText, timeOfDayText, wallClockAt } from "./clock-readings.setup.ts";
 import { clockTones } from "./ntp.views.ts";
 
-const [receiverX, serverX, clientX, groundY] = [46, 166, 290, 118];
+const receiverX = 46;
+const serverX = 166;
+const clientX = 290;
+const groundY = 118;
 
 const arrow = (from: readonly [number, number], to: readonly [number, number], isDashed: boolean): Mark => ({
   kind: "line",
@@ -51,7 +54,8 @@ const receiver: readonly Mark[] = [
 ];
 
 export const strataSketch = ({ events, nowMs }: Snapshot): Omit<Sketch, "kind"> => {
-  const [serverMs, clientMs] = [wallClockAt(events, 0, nowMs), wallClockAt(events, 1, nowMs)];
+  const serverMs = wallClockAt(events, 0, nowMs);
+  const clientMs = wallClockAt(events, 1, nowMs);
   const behind = `${numberText(serverMs - clientMs, 0)} ms behind`;
   const stations = [
     [receiverX, "receiver", timeOfDayText(serverMs), "teal"],

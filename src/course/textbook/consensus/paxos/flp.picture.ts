@@ -64,10 +64,8 @@ export const crashPicture = (crashed: "A" | "B"): Picture => ({
   ...lanesPicture,
   legend: "Each arrow stands for three messages, one per acceptor.",
   views: (snapshot) => {
-    const [cat, dog]: readonly [Cell, Cell] = [
-      { text: "cat", tone: "blue" },
-      { text: "dog", tone: "amber" },
-    ];
+    const cat: Cell = { text: "cat", tone: "blue" };
+    const dog: Cell = { text: "dog", tone: "amber" };
     const survivor = crashed === "B" ? cat : dog;
     const [chosen] = chosenValues(snapshot);
     const decision = [cat, dog].find(({ text }) => text === chosen) ?? { text: "–" };

@@ -12,7 +12,9 @@ import { ballotsOf, chosenValues, hasChosen } from "./paxos.picture.ts";
 import { ballotRequests, ringRun, startsBallot, waitsForDecision } from "./ring.playground.ts";
 import { A, B, majority, withSeparateRoles } from "./separate-roles.setup.ts";
 
-const [byHand, fixed, doubling] = ["when you say", "every 40 ms", "after 40, 80, 160, … ms"];
+const byHand = "when you say";
+const fixed = "every 40 ms";
+const doubling = "after 40, 80, 160, … ms";
 const timeoutMs = 40;
 const refusalsWanted = 4;
 const lastBallot = 9;

@@ -5,7 +5,9 @@ import { paxosScenario } from "./paxos.scenario.ts";
 import { ballotRequests, decisionOf, ringRun, startsBallot, waitsForDecision } from "./ring.playground.ts";
 import { A, acceptorIds, B, withSeparateRoles } from "./separate-roles.setup.ts";
 
-const [first, second, third] = ["acceptor 1", "acceptor 2", "acceptor 3"];
+const first = "acceptor 1";
+const second = "acceptor 2";
+const third = "acceptor 3";
 
 const catAtOne: readonly Deed[] = [
   startsBallot(A),

@@ -24,8 +24,10 @@ const rulesSketch = ({ events }: Snapshot): Omit<Sketch, "kind"> => {
         ? ["prepare", "promise", "accept", undefined].indexOf(Object(last.data).kind)
         : -1;
   const marks = rules.flatMap(({ y, lines, sends }, at): readonly Mark[] => {
-    const [side, height] = [at % 2 === 0 ? -1 : 1, 14 * lines.length + 18];
-    const [x, tone] = [170 + 103 * side, at === used ? "good" : at < 2 ? "blue" : "purple"] as const;
+    const side = at % 2 === 0 ? -1 : 1;
+    const height = 14 * lines.length + 18;
+    const x = 170 + 103 * side;
+    const tone = at === used ? "good" : at < 2 ? "blue" : "purple";
     const arrowY = 63 + 44 * at;
     const arrow: readonly Mark[] = [
       {

@@ -19,7 +19,8 @@ const runOf = (path: string): Progress => {
   const run = (): Progress => {
     const wishes = together(calls(A, "propose", "cat"), calls(B, "propose", "dog"));
     if (path === "") return makeMoves(startOf(prepare(duelScenario, {}, {}), []), [wishes]);
-    const [before, from] = [runOf(path.slice(0, -1)), path.endsWith("A") ? A : B];
+    const before = runOf(path.slice(0, -1));
+    const from = path.endsWith("A") ? A : B;
     const hasAsked = before.run.pending.some(({ step }) => step.step === "receive" && step.from === from);
     const timeout = hasAsked ? [] : [fires(from, "proposer.retry")];
     return makeMoves(before, [...timeout, allArrive({ from }), allArrive({ to: [A, B] })]);
@@ -54,7 +55,9 @@ export interface TreeOptions {
   readonly proof?: { readonly path: string; isShown(snapshot: Snapshot): boolean; nameOf(label: string): string };
 }
 
-const [stepX, stepY, levelsMax] = [50, 41, 5];
+const stepX = 50;
+const stepY = 41;
+const levelsMax = 5;
 
 const stateMarks = (outcomes: readonly string[], x: number, y: number): readonly Mark[] =>
   outcomes.map((text, at) => {
@@ -72,7 +75,8 @@ const stateMarks = (outcomes: readonly string[], x: number, y: number): readonly
 
 /** The supposed run from the state at a point: the others decide without the process, which then gets both messages. */
 const contradictionMarks = (fromX: number, y: number): readonly Mark[] => {
-  const [x, endY] = [308, y + 2 * stepY];
+  const x = 308;
+  const endY = y + 2 * stepY;
   const line = { kind: "line", isDashed: true, end: "arrow", tone: "bad" } as const;
   const label = { kind: "text", size: 10, tone: "bad" } as const;
   return [
@@ -112,7 +116,9 @@ export const treeSketch = (snapshot: Snapshot, { rootX, earlier = "", proof }: T
   const xOf = (path: string): number => rootX + stepX * (path.length - 2 * path.replaceAll("B", "").length);
   const yOf = (path: string): number => 16 + stepY * (path.length - top);
   const edges = paths.flatMap((path): readonly Mark[] => {
-    const [parent, side, isTaken] = [path.slice(0, -1), path.endsWith("A") ? -1 : 1, now.startsWith(path)];
+    const parent = path.slice(0, -1);
+    const side = path.endsWith("A") ? -1 : 1;
+    const isTaken = now.startsWith(path);
     const { text, tone } = paxosMessage(requestsOf(runOf(path).run.snapshot).at(-1)!);
     const label = isProving && parent.startsWith(proof.path) ? proof.nameOf(text) : text;
     return [

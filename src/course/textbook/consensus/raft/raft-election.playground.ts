@@ -14,7 +14,8 @@ import { serverOf, votesView } from "./figure-2.views.ts";
 import { preVoteScenario } from "./pre-vote.playground.ts";
 import { electionEvent, electionMessage, rolesSketch } from "./raft-election.picture.ts";
 
-const [basic, withPreVote] = ["as in the paper", "with pre-vote"];
+const basic = "as in the paper";
+const withPreVote = "with pre-vote";
 
 /** Whether all running servers have voted in the latest term, for at least two candidates, none of which can win. */
 const isSplit = (snapshot: Snapshot): boolean => {

@@ -77,7 +77,8 @@ export const logOf = (node: NodeId, { entries }: Snapshot): readonly LogEntry<st
   entries(node, "log", "entries");
 
 const raftMessage = (send: TraceEvent): MessageLabel | null => {
-  const [m, label] = [send.data as Figure2Message<string>, clusterMessage(send)];
+  const m = send.data as Figure2Message<string>;
+  const label = clusterMessage(send);
   if (m.kind === "AppendEntriesReply")
     return m.success && m.matchIndex === 0 ? null : { ...label, text: m.success ? "ok" : `no, term ${m.term}` };
   if (m.kind !== "AppendEntries") return label;

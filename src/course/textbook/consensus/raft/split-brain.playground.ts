@@ -11,7 +11,8 @@ import { clusterRun, firstElection, leadersOf, servers, timesOut, waitsForWinner
 import { logsView, serverOf } from "./figure-2.views.ts";
 import { bookingPicture, bookingStrip, bullyFace, bullyPicture, coordinatorOf, logOf } from "./split-brain.picture.ts";
 
-const [byTimeout, byMajority] = ["timeouts alone (bully)", "majorities (Raft)"];
+const byTimeout = "timeouts alone (bully)";
+const byMajority = "majorities (Raft)";
 const buyers = ["Ann", "Bob"];
 
 const bullyRun: PlaygroundRun = {

@@ -296,7 +296,9 @@ const split: LessonRun = {
   ],
 };
 
-const [first, second, third] = ["acceptor 1", "acceptor 2", "acceptor 3"];
+const first = "acceptor 1";
+const second = "acceptor 2";
+const third = "acceptor 3";
 const starts = (proposer: string, value: string) => [
   calls(proposer, "propose", value),
   fires(proposer, "proposer.retry"),

@@ -31,7 +31,8 @@ export const seatSketch = ({ events }: Snapshot): Omit<Sketch, "kind"> => {
   });
   const words = sold.length === 0 ? "not sold" : `sold to ${sold.join(" and ")}`;
   const buyers = values.flatMap((text): readonly Mark[] => {
-    const [x, has] = [sideOf(text), sold.includes(text)];
+    const x = sideOf(text);
+    const has = sold.includes(text);
     const ticket: Mark = {
       kind: "line",
       points: [
@@ -70,10 +71,8 @@ const votesSketch = (snapshot: Snapshot, quorum: number): Omit<Sketch, "kind"> =
     const perRow = Math.min(count, count === 4 ? 2 : 3);
     const tone = value === null ? "plain" : toneOf(value);
     const marks = Array.from({ length: count }, (_, at): Mark => {
-      const [node, spot] = [
-        voters[at],
-        { x: x + 35 * ((at % perRow) - (perRow - 1) / 2), y: 128 + 36 * Math.floor(at / perRow) },
-      ];
+      const node = voters[at];
+      const spot = { x: x + 35 * ((at % perRow) - (perRow - 1) / 2), y: 128 + 36 * Math.floor(at / perRow) };
       return node === undefined
         ? { kind: "box", ...spot, width: 30, height: 30, tone, fill: "none", isDashed: true }
         : {

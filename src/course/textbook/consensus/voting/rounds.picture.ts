@@ -51,7 +51,8 @@ export const roundsPicture: Picture = withSketch(
     place: () => ({ as: "server" }),
     message: (send) => ({ ...labelOf(send), from: laneOf(send.node), to: laneOf(send.peer) }),
     event: ({ kind, node, peer, data }) => {
-      const [m, lane] = [data as PaxosMessage, laneOf(node)];
+      const m = data as PaxosMessage;
+      const lane = laneOf(node);
       if (kind === "send" && m.kind === "prepare" && peer === acceptorIds[0])
         return { text: `starts round ${m.ballot}`, tone: "plain", lane };
       const [value = ""] = kind === "answer" ? (data as [string]) : [];

@@ -13,7 +13,8 @@ export const isBooked = (arrival: TraceEvent, events: readonly TraceEvent[]): bo
   events.some(({ kind, id, at }) => kind === "answer" && id > arrival.id && at < arrival.at + 1);
 
 const rows = { application: 18, filter: 58, stubborn: 98, wire: 150 } as const;
-const [middle, copiesShown] = [sketchWidth / 2, 4];
+const middle = sketchWidth / 2;
+const copiesShown = 4;
 
 /** The first line stands beside Ann's end of a layer, and the second beside the bank's. */
 const layer = (y: number, name: string, tone: Mark["tone"] & string, ends: readonly (readonly string[])[]): Mark[] => [
@@ -53,7 +54,9 @@ const pathsOf = ({ events, nowMs }: Snapshot): readonly Mark[] => {
     return (ends.length > 0 ? ends : [undefined]).map((end) => ({ send, end }));
   });
   return copies.slice(-copiesShown).flatMap(({ send, end }, at): readonly Mark[] => {
-    const [left, right, y] = [100 + 8 * at, sketchWidth - 100 - 8 * at, rows.wire + 10 - 10 * at];
+    const left = 100 + 8 * at;
+    const right = sketchWidth - 100 - 8 * at;
+    const y = rows.wire + 10 - 10 * at;
     const isResent = events.findLast(({ kind, id }) => id < send.id && (kind === "call" || kind === "timer"));
     const top = isResent?.kind === "timer" ? rows.stubborn : rows.application;
     const through = (...rest: readonly (readonly [number, number])[]) =>
@@ -80,7 +83,8 @@ export const linkStack = (link: LinkKind, snapshot: Snapshot): Omit<Sketch, "kin
   const ofKind = (kind: TraceEvent["kind"]) => events.filter((one) => one.kind === kind);
   const ordered = dollarsOf(ofKind("call"));
   const booked = dollarsOf(events.filter(({ kind }, at) => kind === "answer" && !isReplay(events.slice(0, at))));
-  const [sent, lost] = [ofKind("send").length, ofKind("drop").length];
+  const sent = ofKind("send").length;
+  const lost = ofKind("drop").length;
   const accounts = [
     ["Ann", `sent $${ordered}`],
     [isUp(1) ? "bank" : "bank (down)", `booked $${booked}`],

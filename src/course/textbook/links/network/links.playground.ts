@@ -48,7 +48,8 @@ export const newOnlyOnce: AnyProperty = property<{ readonly inner: unknown; isRe
 });
 
 const delivery = reliableDelivery("PL1");
-const [parameters, timers] = [{ n: 2 }, [{ name: "stubborn.retransmit", text: "Resend now" }]];
+const parameters = { n: 2 };
+const timers = [{ name: "stubborn.retransmit", text: "Resend now" }];
 
 const links: { readonly [name: string]: PlaygroundRun } = {
   "fair-loss": { scenario: alsoChecking(synchronousScenario, newOnlyOnce), picture: linkPicture("fair-loss") },

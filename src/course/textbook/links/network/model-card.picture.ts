@@ -83,7 +83,9 @@ const rowOf = (part: keyof SystemModel): number => 46 + 61 * parts.indexOf(part)
 export const modelCard = (model: SystemModel, latest: Assumption): Omit<Sketch, "kind"> => {
   const known = assumptions.findIndex(({ id }) => id === latest);
   const cards = assumptions.flatMap(({ id, part, column, meaning, icon }, at): readonly Mark[] => {
-    const [x, y, isChosen] = [97 + 97 * column, rowOf(part), model[part] === id];
+    const x = 97 + 97 * column;
+    const y = rowOf(part);
+    const isChosen = model[part] === id;
     const box = { kind: "box", x, y, width: 91, height: 56 } as const;
     if (at > known) return [{ ...box, text: "?", fill: "none", isDashed: true, tone: "lane" }];
     const tone = isChosen ? (column === 0 ? "teal" : "amber") : "plain";

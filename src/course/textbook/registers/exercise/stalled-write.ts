@@ -29,7 +29,8 @@ export const stalledWrite = (processes: number, draw: Draw): Variant => {
   const turnMs = draw.pick("turn", turnsMs);
   const writes = draw.pick("writes", [1, 2]);
   const clients = shuffled(nodes, draw).slice(0, writes + 2);
-  const [stalled, firstReader] = [clients[0]!, clients[writes]!];
+  const stalled = clients[0]!;
+  const firstReader = clients[writes]!;
   // Most runs are aimed: only the first read reaches the stalled writer, and the other clients avoid both.
   const isAimed = draw.chance("aimed", 0.75);
   const rankOf = (client: NodeId, node: NodeId): number => {
@@ -40,7 +41,8 @@ export const stalledWrite = (processes: number, draw: Draw): Variant => {
     const others = shuffled(nodes, draw).filter((node) => node !== client);
     const preferred = others.toSorted((a, b) => rankOf(client, a) - rankOf(client, b));
     const quorum = preferred.slice(0, processes - minorityOf(processes) - 1);
-    const [at, until] = [turn * turnMs, (turn + 1) * turnMs];
+    const at = turn * turnMs;
+    const until = (turn + 1) * turnMs;
     if (turn > 0) return onlyTo(client, quorum, nodes, at, until);
     const cutAt = 1 + draw.below("cut", turnMs / 2);
     return [...onlyTo(client, quorum, nodes, at, cutAt), ...onlyTo(client, [], nodes, cutAt, until)];

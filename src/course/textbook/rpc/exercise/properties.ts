@@ -24,7 +24,8 @@ export const atMostOnce: AnyProperty = property<{ readonly calls: Map<unknown, n
     if (list === undefined) return;
     report.premise();
     for (const text of list) {
-      const [found, called] = [list.filter((each) => Object.is(each, text)).length, calls.get(text) ?? 0];
+      const found = list.filter((each) => Object.is(each, text)).length;
+      const called = calls.get(text) ?? 0;
       if (found > called)
         return report.violated(
           `process ${node} gets ${shown(list)}, but ${shown(text)} was ${called === 0 ? "never requested" : `requested only ${times(called)}`}`,
@@ -50,7 +51,8 @@ export const atLeastOnce: AnyProperty = property<{ readonly pending: Map<NodeId,
   on(s, observed, report) {
     const { kind, node, args, event } = observed;
     if (kind === "request") s.pending.set(node, { text: args[0], lengthBefore: s.lengthMax, event });
-    const [list, call] = [resultOf(observed), s.pending.get(node)];
+    const list = resultOf(observed);
+    const call = s.pending.get(node);
     if (list === undefined || call === undefined) return;
     report.premise();
     s.pending.delete(node);
@@ -71,7 +73,9 @@ export const oneList: AnyProperty = property<{
   text: "Of any two results, one is a prefix of the other.",
   init: () => ({ longest: null }),
   on(s, observed, report) {
-    const [list, { longest }, { node, event }] = [resultOf(observed), s, observed];
+    const list = resultOf(observed);
+    const { longest } = s;
+    const { node, event } = observed;
     if (list === undefined) return;
     if (list.length > (longest?.list.length ?? 0)) s.longest = { list, event };
     if (longest === null) return;

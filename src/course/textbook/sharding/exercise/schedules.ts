@@ -170,7 +170,8 @@ export const longPartition: Schedule = (cluster) => ({
  */
 export const isolatedServer: Schedule = (cluster, draw) => {
   const group = draw.below("group", 2);
-  const [own, foreign] = [cluster.groups[group]!, cluster.groups[1 - group]!];
+  const own = cluster.groups[group]!;
+  const foreign = cluster.groups[1 - group]!;
   const server = draw.pick("server", own);
   const peers = own.filter((other) => other !== server);
   const cutAt = draw.chance("moves wait", 0.75) ? 2 * firstMoveMs : firstMoveMs;

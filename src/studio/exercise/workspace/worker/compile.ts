@@ -44,7 +44,8 @@ export const compile = async (build: Build, assignment: Assignment, files: Files
   if (bundled.kind === "refused") return refused(bundled.reason, bundled.place);
   const reason = downloadRefusal(assignment, files, bundled);
   if (reason !== undefined) return refused(reason);
-  const [sourceLines, { supplied }] = [sourceLinesOf(bundled), bundled];
+  const sourceLines = sourceLinesOf(bundled);
+  const { supplied } = bundled;
   try {
     const code = guardLoops(bundled.code);
     return { kind: "compiled", code, sourceLines, files: Object.fromEntries(bundled.files), supplied };

@@ -38,7 +38,8 @@ const follow = ({ latest, known }: Causality, observed: PropertyEvent): Stamped 
     latest[node] = latest[node]!.map((own, at) => Math.max(own, sent?.[at] ?? 0) + (at === node ? 1 : 0));
     known.set(eventName, { past: latest[node], stamp: null });
   }
-  const [stamped, vector] = [known.get(eventName), args.at(-1)];
+  const stamped = known.get(eventName);
+  const vector = args.at(-1);
   if (kind !== "indication" || stamped === undefined || !isVector(vector, latest.length)) return undefined;
   stamped.stamp = { vector, event };
   return { name: eventName, past: stamped.past, vector, event };

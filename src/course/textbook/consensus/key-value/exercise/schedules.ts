@@ -149,7 +149,10 @@ export const laggingServer: Schedule = ({ servers, clients }, draw) => {
  * the snapshot arrives only after the second follower has applied the call.
  */
 export const lateConfirmations: Schedule = ({ servers: [leader, first, second], clients }, draw) => {
-  const [electAt, stallAt, cutAt, endAt] = [400, 2_000, 5_800, 6_600];
+  const electAt = 400;
+  const stallAt = 2_000;
+  const cutAt = 5_800;
+  const endAt = 6_600;
   const stall = (node: NodeId, until: number): Fault => ({ kind: "slow-disk", node, at: stallAt, until, factor: 1e6 });
   const lateSnapshot: readonly Fault[] = [
     // After short absences, a server may take its snapshots at other indexes than the leader.

@@ -52,7 +52,8 @@ const proposer = (draw: Draw, node: NodeId, delaysMs: readonly number[]): Script
  * proposer that counts answers to its earlier ballots decides another value.
  */
 export const wanderingProposer: Schedule = (draw, pace) => {
-  const [waitMs, windowMs] = [drawWaitMs(draw, pace), windowMsOf(pace)];
+  const waitMs = drawWaitMs(draw, pace);
+  const windowMs = windowMsOf(pace);
   const crashAt = waitMs + draw.between("restart", roundTripMs / 2, 1.5 * roundTripMs);
   const aloneAt = crashAt + waitMs + draw.between("alone", roundTripMs / 4, 1.25 * roundTripMs);
   return {
@@ -73,7 +74,8 @@ export const wanderingProposer: Schedule = (draw, pace) => {
  */
 export const overtakingProposer: Schedule = (draw, pace) => {
   const node = draw.pick("overtaker", [1, 0]);
-  const [waitMs, windowMs] = [drawWaitMs(draw, pace), windowMsOf(pace)];
+  const waitMs = drawWaitMs(draw, pace);
+  const windowMs = windowMsOf(pace);
   const turnAt = waitMs + draw.between("turn", roundTripMs / 8, roundTripMs);
   const aloneAt = turnAt + draw.between("alone", roundTripMs / 4, 1.25 * roundTripMs);
   return {
@@ -89,7 +91,8 @@ export const overtakingProposer: Schedule = (draw, pace) => {
 
 /** Two proposers reach only process 2, which restarts between its promises and their requests to accept. */
 export const restartingAcceptor: Schedule = (draw, pace) => {
-  const [waitMs, windowMs] = [drawWaitMs(draw, pace), windowMsOf(pace)];
+  const waitMs = drawWaitMs(draw, pace);
+  const windowMs = windowMsOf(pace);
   const crashAt = waitMs + draw.between("restart", roundTripMs / 2, 1.5 * roundTripMs);
   return {
     ...stageOf(waitMs, windowMs),
@@ -169,7 +172,8 @@ export const outbidProposer: Schedule = (draw, pace) => {
  * chosen one.
  */
 export const forgetfulProposer: Schedule = (draw, pace) => {
-  const [waitMs, windowMs] = [drawWaitMs(draw, pace), windowMsOf(pace) + pace.waitMs];
+  const waitMs = drawWaitMs(draw, pace);
+  const windowMs = windowMsOf(pace) + pace.waitMs;
   const preparedAt = waitMs + Math.ceil(roundTripMs / 3);
   const crashAt = waitMs + draw.between("restart", 0.75 * roundTripMs, 1.5 * roundTripMs);
   // Only a slow process gets its own messages late. It is fast while the promises are sent.

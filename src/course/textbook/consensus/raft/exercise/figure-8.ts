@@ -20,7 +20,8 @@ export const figure8 = (draw: Draw): Variant => {
   const first = draw.below("first leader", 3);
   const second = (first + 1 + draw.below("second leader", 2)) % 3;
   const third = 3 - first - second;
-  const [withoutFirst, withoutSecond] = [`${second}${third}`, `${first}${third}`];
+  const withoutFirst = `${second}${third}`;
+  const withoutSecond = `${first}${third}`;
   const phases = [[`${first}${second}`, withoutSecond], [withoutFirst], [withoutSecond], [withoutFirst]];
   const variant = inPhases(
     phases.map((groups, phase) => [startMs + phase * phaseMs, groups]),

@@ -59,7 +59,8 @@ export const stateMachineSafety: AnyProperty = property<Applied>({
     const { kind, node, event, args } = observed;
     if (kind === "crash") counts[node] = 0;
     if (!indicates(observed, "apply")) return;
-    const [place, command] = [counts[node]!++, describe(args[0])];
+    const place = counts[node]!++;
+    const command = describe(args[0]);
     const first = commands[place];
     report.premise();
     if (first === undefined) return void commands.push({ node, event, command });

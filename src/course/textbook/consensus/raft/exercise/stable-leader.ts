@@ -31,7 +31,9 @@ export const stableLeader = (isIdle: boolean): AnyProperty =>
     on(s, { kind, name, node, event }, report) {
       if (kind !== "indication" || name !== "elected") return;
       report.premise();
-      if (isIdle && ++s.leaders > leadersMax)
+      if (!isIdle) return;
+      s.leaders++;
+      if (s.leaders > leadersMax)
         report.violated(`nothing fails, but process ${node} wins election number ${s.leaders}`, event);
     },
   });
