@@ -4,6 +4,6 @@ import { existsSync } from "node:fs";
 
 // Ignore SIGHUP until `quorate serve` installs its handler. Otherwise it would kill a replica during startup.
 if (process.argv[2] === "serve") process.on("SIGHUP", () => undefined);
-const setup = new URL("../scripts/build/setup.mjs", import.meta.url);
-if (existsSync(setup)) (await import(setup.href)).ensureReady();
+const make = new URL("../scripts/build/make.mjs", import.meta.url);
+if (existsSync(make)) (await import(make.href)).ensureReadyFor(process.argv.slice(2));
 await import("../dist/cli/main.js");

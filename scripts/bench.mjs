@@ -3,7 +3,8 @@
 import { spawnSync } from "node:child_process";
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
-import { compile, ensureReady, refuse, root } from "./build/setup.mjs";
+import { ensureReady } from "./build/make.mjs";
+import { compile, refuse, root } from "./build/setup.mjs";
 
 const folder = join(root, "bench");
 const names = existsSync(folder) ? readdirSync(folder).flatMap((file) => /^([a-z-]+)\.ts$/.exec(file)?.[1] ?? []) : [];

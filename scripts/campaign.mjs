@@ -1,7 +1,8 @@
 // `npm run campaign`: all tests, with more seeds than elsewhere, then the chaos run and the judges. `npm run campaign --
 // PART…` runs only these parts, and "tests" stands for all whose name ends in "-tests". `--list` only prints the parts and
 // their files, or with `--json` their names. `--chaos-seconds N` sets how long the chaos run and the judges inject faults.
-import { ensureReady, refuse } from "./build/setup.mjs";
+import { ensureReady } from "./build/make.mjs";
+import { refuse } from "./build/setup.mjs";
 import { picksOfPart, testPartNames } from "./test/campaign-parts.mjs";
 import { node } from "./test/run-node.mjs";
 import { runWithSummary } from "./test/run-stages.mjs";

@@ -2,7 +2,8 @@
 // `--seconds N` sets how long each of the two judges with faults runs.
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
-import { ensureReady, refuse, root } from "./build/setup.mjs";
+import { ensureReady } from "./build/make.mjs";
+import { refuse, root } from "./build/setup.mjs";
 
 const args = process.argv.slice(2);
 const at = args.indexOf("--seconds");

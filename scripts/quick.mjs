@@ -4,7 +4,9 @@
 import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { build, ensureInstalled, ensureNode, generate, generated, refuse, root } from "./build/setup.mjs";
+import { build, make } from "./build/make.mjs";
+import { generated } from "./build/parts.mjs";
+import { ensureInstalled, ensureNode, refuse, root } from "./build/setup.mjs";
 import { checkTypes, isOutsideProjects, lintFiles } from "./test/check-files.mjs";
 import { wholeFiles } from "./test/picks.mjs";
 import { runWithSummary } from "./test/run-stages.mjs";
@@ -71,12 +73,14 @@ const buildsFirst = outside.some((file) => needsBuild(file) || !existsSync(join(
 const buildsLater = !buildsFirst && tests.some(needsBuild);
 // Generating takes seconds. A lesson only selects the source files that the studio shows, which can wait for the build.
 const changesProtocol = files.some((file) => !/\.(lesson|playground|picture|views)\.ts$|\/exercise\//.test(file));
-const generates = !buildsFirst && (!generated.every(existsSync) || (changesProtocol && tests.some(needsGenerated)));
+const generates =
+  !buildsFirst &&
+  (!generated.every((path) => existsSync(join(root, path))) || (changesProtocol && tests.some(needsGenerated)));
 const [first, later] = [tests.filter(isPure), tests.filter((test) => !isPure(test))];
 const stages = [
   files.length > 0 && { name: "lint", run: () => lintFiles(files) },
   buildsFirst && { name: "build", run: build },
-  generates && { name: "generate", run: generate },
+  generates && { name: "generate", run: () => make(["generated"]) },
   { name: "types", run: () => checkTypes(outside) },
   testStage("pure tests", first),
   buildsLater && { name: "build", run: build },

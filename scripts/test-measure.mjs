@@ -1,6 +1,7 @@
 // `npm run test:measure -- [PATH…]`: runs the test files in these paths, and stores their costs in test/costs.json.
 // Without a path, it takes the files that have no stored cost. Use an idle machine.
-import { ensureReady, refuse } from "./build/setup.mjs";
+import { ensureReady } from "./build/make.mjs";
+import { refuse } from "./build/setup.mjs";
 import { storeCost, storedCosts } from "./test/costs.mjs";
 import { wholeFiles } from "./test/picks.mjs";
 import { runWithSummary } from "./test/run-stages.mjs";

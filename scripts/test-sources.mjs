@@ -1,5 +1,6 @@
 // `npm run test:sources`: runs the core without the browser, and stores which tests run each source, for `npm run quick`.
-import { ensureReady, refuse } from "./build/setup.mjs";
+import { ensureReady } from "./build/make.mjs";
+import { refuse } from "./build/setup.mjs";
 import { corePicks } from "./test/core.mjs";
 import { saveCosts } from "./test/costs.mjs";
 import { runWithSummary } from "./test/run-stages.mjs";

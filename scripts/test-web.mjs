@@ -1,5 +1,6 @@
 // `npm run test:web -- [PART OF A PATH…]`: runs the browser tests in the system's Chromium.
-import { ensureReady, refuse } from "./build/setup.mjs";
+import { ensureReady } from "./build/make.mjs";
+import { refuse } from "./build/setup.mjs";
 import { wholeFiles } from "./test/picks.mjs";
 import { runWithSummary } from "./test/run-stages.mjs";
 import { runTests } from "./test/run-tests.mjs";

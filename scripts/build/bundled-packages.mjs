@@ -1,6 +1,6 @@
 // The packages whose code is part of dist/. All others stay imports.
 import { readFileSync } from "node:fs";
-import { isAbsolute, join } from "node:path";
+import { join } from "node:path";
 import { build } from "esbuild";
 import { root } from "./entries.mjs";
 
@@ -32,8 +32,11 @@ const bundledPackages = [
   "protobufjs",
 ];
 
-export const isExternal = (id) =>
-  /^[^./\0]/.test(id) && !isAbsolute(id) && !bundledPackages.some((name) => `${id}/`.startsWith(`${name}/`));
+/**
+ * Matches the imports that stay: those of other packages, but no path, also none with a drive letter. With a function
+ * instead, the bundler would call into JavaScript for each import, which takes a second.
+ */
+export const externalPackages = new RegExp(`^(?![./\\0]|[A-Za-z]:|(?:${bundledPackages.join("|")})(?:/|$))`);
 
 const fontPackage = "@fontsource-variable/inter";
 

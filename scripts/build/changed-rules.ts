@@ -1,19 +1,27 @@
 // Finds in the sources what each known bug changes: the correct rule, the wrong one, and where the protocol asks for it.
 // `quorate run --bug` shows these lines.
 import { readdirSync, readFileSync } from "node:fs";
+import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
-import ts from "typescript";
+import type * as TypeScript from "typescript";
 import type { ChangedRule, KnownBug, SourceText } from "../../src/tools/reports/known-bug.ts";
 import { changedModules } from "./changed-modules.ts";
+
+// An `import` would first scan the whole compiler for its exports.
+const ts: typeof TypeScript = createRequire(import.meta.url)("typescript");
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
 const linesMax = 12;
 
 interface Source {
   readonly file: string;
-  readonly tree: ts.SourceFile;
-  readonly nodes: readonly ts.Node[];
+  readonly text: string;
+}
+
+interface Parsed extends Source {
+  readonly tree: TypeScript.SourceFile;
+  readonly nodes: readonly TypeScript.Node[];
 }
 
 const filesIn = (folder: string): readonly string[] =>
@@ -31,27 +39,34 @@ const folders = [
   "course/service-scenarios",
 ];
 
-const readSources = (): readonly Source[] =>
-  folders
-    .flatMap((folder) => filesIn(`src/${folder}`))
-    .map((file) => {
-      const text = readFileSync(join(root, file), "utf8");
-      const tree = ts.createSourceFile(file, text, ts.ScriptTarget.ESNext, true);
-      return { file, tree, nodes: nodesIn(tree) };
-    });
+const sources: readonly Source[] = folders
+  .flatMap((folder) => filesIn(`src/${folder}`))
+  .map((file) => ({ file, text: readFileSync(join(root, file), "utf8") }));
 
-const nodesIn = (node: ts.Node, all: ts.Node[] = []): readonly ts.Node[] => {
+const nodesIn = (node: TypeScript.Node, all: TypeScript.Node[] = []): readonly TypeScript.Node[] => {
   all.push(node);
   ts.forEachChild(node, (child) => void nodesIn(child, all));
   return all;
 };
 
-const sources = readSources();
+const parsed = new Map<Source, Parsed>();
 
-const fileOf = (node: ts.Node): string => node.getSourceFile().fileName;
+const parse = (source: Source): Parsed => {
+  if (!parsed.has(source)) {
+    const tree = ts.createSourceFile(source.file, source.text, ts.ScriptTarget.ESNext, true);
+    parsed.set(source, { ...source, tree, nodes: nodesIn(tree) });
+  }
+  return parsed.get(source)!;
+};
+
+/** The sources that contain a text. Only these are parsed, since parsing all would take seconds of each build. */
+const parsedWith = (wanted: string | RegExp): readonly Parsed[] =>
+  sources.filter(({ text }) => (typeof wanted === "string" ? text.includes(wanted) : wanted.test(text))).map(parse);
+
+const fileOf = (node: TypeScript.Node): string => node.getSourceFile().fileName;
 
 /** The text of a node with its first column at the margin. */
-const textOf = (node: ts.Node): string => {
+const textOf = (node: TypeScript.Node): string => {
   const tree = node.getSourceFile();
   const start = node.getStart();
   const lineStart = tree.getLineStarts()[tree.getLineAndCharacterOfPosition(start).line]!;
@@ -60,15 +75,15 @@ const textOf = (node: ts.Node): string => {
   return (lines.length > linesMax ? [...lines.slice(0, linesMax), "…"] : lines).join("\n");
 };
 
-type Member = ts.ObjectLiteralElementLike & { readonly name: ts.PropertyName };
+type Member = TypeScript.ObjectLiteralElementLike & { readonly name: TypeScript.PropertyName };
 
 /** The member of a name in an object literal, and not in one inside it. */
-const memberOf = (node: ts.Node, name: string): Member | undefined =>
+const memberOf = (node: TypeScript.Node, name: string): Member | undefined =>
   ts.isObjectLiteralExpression(node)
     ? node.properties.find((one): one is Member => one.name !== undefined && one.name.getText() === name)
     : undefined;
 
-const findMember = (within: ts.Node, name: string): Member | undefined => {
+const findMember = (within: TypeScript.Node, name: string): Member | undefined => {
   for (const node of nodesIn(within)) {
     const found = memberOf(node, name);
     if (found !== undefined) return found;
@@ -76,23 +91,36 @@ const findMember = (within: ts.Node, name: string): Member | undefined => {
   return undefined;
 };
 
-const declarations = new Map<string, { readonly file: string; readonly node: ts.VariableDeclaration }[]>();
-for (const { file, tree } of sources)
-  for (const statement of tree.statements.filter(ts.isVariableStatement))
-    for (const node of statement.declarationList.declarations) {
-      const name = node.name.getText();
-      declarations.set(name, [...(declarations.get(name) ?? []), { file, node }]);
-    }
+interface Declaration {
+  readonly file: string;
+  readonly node: TypeScript.VariableDeclaration;
+}
 
-const declarationsOf = (name: string) => declarations.get(name) ?? [];
+const sourcesByConstant = new Map<string, Source[]>();
+for (const source of sources)
+  for (const [, name = ""] of source.text.matchAll(/^(?:export )?const (\w+)/gm))
+    sourcesByConstant.set(name, [...(sourcesByConstant.get(name) ?? []), source]);
 
-const statements = new Map<string, ts.Node>();
-for (const { nodes } of sources)
-  for (const node of nodes) if (ts.isStringLiteralLike(node)) statements.set(node.text, node.parent);
+const declarationsOf = (name: string): readonly Declaration[] =>
+  (sourcesByConstant.get(name) ?? []).map(parse).flatMap(({ file, tree }) =>
+    tree.statements
+      .filter(ts.isVariableStatement)
+      .flatMap(({ declarationList }) => declarationList.declarations)
+      .filter((node) => node.name.getText() === name)
+      .map((node) => ({ file, node })),
+  );
+
+/** The last string literal with this value. Its source may have escaped the quotes. */
+const literalOf = (value: string): TypeScript.Node | undefined => {
+  const [unescaped = ""] = value.split(/["'`\\\n]/).toSorted((one, other) => other.length - one.length);
+  return parsedWith(unescaped)
+    .flatMap(({ nodes }) => nodes.filter((node) => ts.isStringLiteralLike(node) && node.text === value))
+    .at(-1);
+};
 
 /** The call or the object that states a bug: around the text that only this bug has. */
-const statementOf = ({ id, change }: KnownBug): ts.Node => {
-  let around = statements.get(change);
+const statementOf = ({ id, change }: KnownBug): TypeScript.Node => {
+  let around = literalOf(change)?.parent;
   while (around !== undefined && !ts.isCallExpression(around) && !ts.isObjectLiteralExpression(around))
     around = around.parent;
   if (around === undefined) throw new Error(`the change of ${id} stands in no file as one text`);
@@ -100,8 +128,7 @@ const statementOf = ({ id, change }: KnownBug): ts.Node => {
 };
 
 /** The wrong rule: in the statement of the bug, or in the constant that it names. */
-const wrongRule = (bug: KnownBug, rule: string): Member => {
-  const statement = statementOf(bug);
+const wrongRule = (bug: KnownBug, statement: TypeScript.Node, rule: string): Member => {
   const found = findMember(statement, rule);
   if (found !== undefined) return found;
   for (const node of nodesIn(statement)) {
@@ -118,11 +145,11 @@ interface Table {
   readonly file: string;
   /** The name of its interface: `RaftRules`. */
   readonly type: string;
-  readonly rules: ts.Expression;
+  readonly rules: TypeScript.Expression;
 }
 
 /** The tables of correct rules. */
-const tables: readonly Table[] = sources.flatMap(({ file, nodes }) =>
+const tables: readonly Table[] = parsedWith(/: \w+Rules =/).flatMap(({ file, nodes }) =>
   /known-bugs/.test(file)
     ? []
     : nodes.flatMap((node) => {
@@ -137,11 +164,10 @@ const tables: readonly Table[] = sources.flatMap(({ file, nodes }) =>
 const isInTextbook = (file: string): boolean => file.startsWith("src/course/textbook/");
 
 /** Of several tables the one whose type is named where the bug is stated, or where its scenario stands. */
-const correctRule = (bug: KnownBug, rule: string): Table => {
-  const statement = statementOf(bug);
+const correctRule = (bug: KnownBug, statement: TypeScript.Node, rule: string): Table => {
   const texts = () => {
-    const scenario = sources.find(({ tree }) => tree.text.includes(`id: "${bug.scenario}"`));
-    return [statement.getText(), statement.getSourceFile().text, scenario?.tree.text ?? ""];
+    const scenario = sources.find(({ text }) => text.includes(`id: "${bug.scenario}"`));
+    return [statement.getText(), statement.getSourceFile().text, scenario?.text ?? ""];
   };
   let having = tables.filter(({ rules }) => memberOf(rules, rule) !== undefined);
   for (const text of having.length > 1 ? texts() : []) {
@@ -167,7 +193,9 @@ const placeOf = ({ file, rules }: Table, rule: string): SourceText => {
   return found === undefined ? { file, text: textOf(member) } : { file: found.file, text: textOf(found.node) };
 };
 
-const interfaces = sources.flatMap(({ tree }) => tree.statements.filter(ts.isInterfaceDeclaration));
+const interfaces = parsedWith(/interface \w+Rules\b/).flatMap(({ tree }) =>
+  tree.statements.filter(ts.isInterfaceDeclaration),
+);
 
 /** What the comment at the rule says, as one line. */
 const aboutOf = ({ type }: Table, rule: string): string | undefined => {
@@ -185,21 +213,22 @@ const askedAt = ({ file }: Table, rule: string): SourceText | undefined => {
   const folder = dirname(file);
   const near = sources.filter((one) => dirname(one.file) === folder && !/scenario|known-bugs/.test(one.file));
   for (const source of near.toSorted((a, b) => Number(b.file === file) - Number(a.file === file))) {
-    const line = asks.exec(source.tree.text)?.[0];
+    const line = asks.exec(source.text)?.[0];
     if (line !== undefined) return { file: source.file, text: line.trim() };
   }
   return undefined;
 };
 
 const changeOf = (bug: KnownBug, rule: string): ChangedRule => {
-  const table = correctRule(bug, rule);
+  const statement = statementOf(bug);
+  const table = correctRule(bug, statement, rule);
   const correct = placeOf(table, rule);
   const about = aboutOf(table, rule);
   const asked = isYesOrNo(correct.text) ? askedAt(table, rule) : undefined;
   return {
     ...(about === undefined ? {} : { about }),
     correct,
-    wrong: textOf(wrongRule(bug, rule)),
+    wrong: textOf(wrongRule(bug, statement, rule)),
     ...(asked === undefined ? {} : { asked }),
   };
 };
@@ -207,16 +236,16 @@ const changeOf = (bug: KnownBug, rule: string): ChangedRule => {
 /** A comparison with the name of a bug, `bug === "quorum-2f"`, as protocols have it whose bugs stand in their own code. */
 const isNamed =
   (name: string) =>
-  (node: ts.Node): node is ts.BinaryExpression =>
+  (node: TypeScript.Node): node is TypeScript.BinaryExpression =>
     ts.isBinaryExpression(node) && ts.isStringLiteral(node.right) && node.right.text === name;
 
-const isStatement = (node: ts.Node): boolean =>
+const isStatement = (node: TypeScript.Node): boolean =>
   ts.isStatement(node) || ts.isVariableDeclaration(node) || ts.isPropertyAssignment(node);
 
 /** The code around the name of a bug, once without the bug and once with it. */
 const inlineChange = ({ id }: KnownBug, name: string): ChangedRule => {
-  for (const { file, tree, nodes } of sources) {
-    const named = /known-bugs/.test(file) || !tree.text.includes(`"${name}"`) ? undefined : nodes.find(isNamed(name));
+  for (const { file, nodes } of parsedWith(`"${name}"`)) {
+    const named = /known-bugs/.test(file) ? undefined : nodes.find(isNamed(name));
     if (named === undefined) continue;
     const { parent } = named;
     const place = { file, anchor: named.getText() };
@@ -228,9 +257,9 @@ const inlineChange = ({ id }: KnownBug, name: string): ChangedRule => {
         wrong: "true",
       };
     if (!ts.isConditionalExpression(parent)) break;
-    let around: ts.Node = parent;
+    let around: TypeScript.Node = parent;
     while (!isStatement(around)) around = around.parent;
-    const withText = (part: ts.Node): string => textOf(around).replace(parent.getText(), () => part.getText());
+    const withText = (part: TypeScript.Node): string => textOf(around).replace(parent.getText(), () => part.getText());
     return { correct: { ...place, text: withText(parent.whenFalse) }, wrong: withText(parent.whenTrue) };
   }
   throw new Error(

@@ -37,4 +37,5 @@ const sandboxEntry = "studio/exercise/sandbox/main";
 export const lessonsEntry = "course/lab/syllabus/course-lesson";
 
 export const typedEntries = [...publicEntries, ...testedEntries];
+export const exportedEntries = typedEntries.filter((entry) => /^entries\/[^/]+$/.test(entry));
 export const entries = [...typedEntries, ...commandEntries, ...pageEntries, sandboxEntry, lessonsEntry];

@@ -5,21 +5,29 @@ import { deflateSync } from "node:zlib";
 import { build, version as esbuildVersion } from "esbuild";
 import { compilerPackage } from "./bundled-packages.mjs";
 import { root } from "./entries.mjs";
+import { dist } from "./output.mjs";
 
 const compiler = join(root, "node_modules", compilerPackage);
 const minified = { bundle: true, write: false, minify: true, format: "iife", target: "es2023", absWorkingDir: root };
 
-/** TypeScript as a script that defines the global `typescript`. Minifying it takes seconds, so the result is cached. */
-async function minifiedCompiler() {
+/** A text that takes long to compute. `name` must contain the versions of all that it depends on. */
+async function cached(name, compute) {
+  const file = join(root, ".cache", name);
+  if (!existsSync(file)) {
+    writeFileSync(`${file}.part`, await compute());
+    renameSync(`${file}.part`, file);
+  }
+  return readFileSync(file, "utf8");
+}
+
+/** TypeScript as a script that defines the global `typescript`. */
+function minifiedCompiler() {
   const { version } = JSON.parse(readFileSync(join(compiler, "package.json"), "utf8"));
-  const cached = join(root, ".cache", `typescript-${version}-esbuild-${esbuildVersion}.js`);
-  if (!existsSync(cached)) {
+  return cached(`typescript-${version}-esbuild-${esbuildVersion}.js`, async () => {
     const entryPoints = [join(compiler, "lib", "typescript.js")];
     const { outputFiles } = await build({ ...minified, entryPoints, globalName: "typescript" });
-    writeFileSync(`${cached}.part`, outputFiles[0].text);
-    renameSync(`${cached}.part`, cached);
-  }
-  return readFileSync(cached, "utf8");
+    return outputFiles[0].text;
+  });
 }
 
 const globalCompiler = {
@@ -36,7 +44,10 @@ function packedEsbuild() {
   const { version } = JSON.parse(readFileSync(join(folder, "package.json"), "utf8"));
   if (version !== esbuildVersion)
     throw new Error(`The page must compile as the command line does: install esbuild-wasm ${esbuildVersion}.`);
-  return `const packedEsbuild = "${deflateSync(readFileSync(join(folder, "esbuild.wasm"))).toString("base64")}";`;
+  return cached(`packed-esbuild-${version}.js`, () => {
+    const packed = deflateSync(readFileSync(join(folder, "esbuild.wasm")));
+    return `const packedEsbuild = "${packed.toString("base64")}";`;
+  });
 }
 
 /** Some files of a folder and all that they refer to, by their paths below `prefix`. */
@@ -53,7 +64,7 @@ function withReferences(folder, prefix, starts, referencesOf) {
 
 const matches = (text, pattern) => [...text.matchAll(pattern)].map(([, name]) => name);
 
-function declarations(dist) {
+function declarations() {
   const standard = withReferences(join(compiler, "lib"), "/lib/", ["lib.es2023.d.ts"], (text) =>
     matches(text, /^\/\/\/ <reference lib="(.+)"/gm).map((name) => `lib.${name}`),
   );
@@ -63,8 +74,8 @@ function declarations(dist) {
   return Object.fromEntries([...standard, ...own]);
 }
 
-/** Needs the bundled declarations in `dist`. */
-export async function writeEditor(dist) {
+/** Needs the bundled declarations in dist/. */
+export async function writeEditor() {
   const folder = join(dist, "studio", "editor");
   const write = async (name, library) => {
     const entryPoints = [`src/studio/exercise/workspace/worker/${name}.ts`];
@@ -72,7 +83,7 @@ export async function writeEditor(dist) {
     writeFileSync(join(folder, `${name}.js`), `${library}\n${outputFiles[0].text}`);
   };
   mkdirSync(folder, { recursive: true });
-  await write("compiler-worker", packedEsbuild());
+  await write("compiler-worker", await packedEsbuild());
   await write("language-worker", await minifiedCompiler());
-  writeFileSync(join(folder, "declarations.json"), JSON.stringify(declarations(dist)));
+  writeFileSync(join(folder, "declarations.json"), JSON.stringify(declarations()));
 }

@@ -1,11 +1,12 @@
 // A step of the build: runs the scripted steps of each lesson, and writes the result to dist/studio/course/. Running
 // them in the page would delay a lesson's first picture by up to a second.
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { runInNewContext } from "node:vm";
 import { deflateSync } from "node:zlib";
 import { lessonsEntry, root } from "./entries.mjs";
+import { dist } from "./output.mjs";
 
 /** A lesson takes less than a second, unless a handler loops. */
 const lessonMsMax = 30_000;
@@ -42,9 +43,10 @@ function withPackedPictures(lesson) {
   return { ...lesson, frames: parts.map(([rest]) => rest), pictures: deflateSync(json).toString("base64") };
 }
 
-export async function writeLessons(dist) {
+export async function writeLessons() {
   const { courseLesson, lessonIds } = await import(pathToFileURL(join(dist, `${lessonsEntry}.js`)).href);
   const folder = join(dist, "studio", "course");
+  rmSync(folder, { recursive: true, force: true });
   mkdirSync(folder, { recursive: true });
   for (const id of lessonIds) {
     const lesson = resultOf(id, () => courseLesson(id, sourceOf));

@@ -5,7 +5,8 @@ import { once } from "node:events";
 import { copyFileSync, existsSync, mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { chromium } from "playwright-core";
-import { ensureReady, root } from "../build/setup.mjs";
+import { ensureReady } from "../build/make.mjs";
+import { root } from "../build/setup.mjs";
 import { findChromium } from "../test/chromium.mjs";
 
 const folder = join(root, ".cache", "screenshots");

@@ -2,7 +2,8 @@
 // With --check, it fails if a report is stale.
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { build, ensureInstalled, ensureNode, refuse, root } from "../build/setup.mjs";
+import { build } from "../build/make.mjs";
+import { ensureInstalled, ensureNode, refuse, root } from "../build/setup.mjs";
 
 const checkOnly = process.argv.includes("--check");
 ensureNode();

@@ -4,7 +4,8 @@
 import { existsSync, mkdirSync, readFileSync, renameSync, statSync, writeFileSync } from "node:fs";
 import { join, posix } from "node:path";
 import { parseSync } from "rolldown/utils";
-import { generated, root } from "../build/setup.mjs";
+import { generated } from "../build/parts.mjs";
+import { root } from "../build/setup.mjs";
 import { memoized } from "./memoized.mjs";
 
 const { exports, imports } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
@@ -57,7 +58,7 @@ function parse(path) {
     declared: values.filter(({ moduleRequest }) => moduleRequest === null).map((entry) => entry.exportName.name),
     mentionsBuild: mentionsBuild.test(text),
     importsGenerated: staticImports.some(({ moduleRequest }) =>
-      generated.includes(join(root, path, "..", moduleRequest.value)),
+      generated.includes(posix.join(path, "..", moduleRequest.value)),
     ),
   };
 }

@@ -1,6 +1,7 @@
 // The stages of `npm test` and `npm run check`.
 
-import { build, compile, ensureInstalled, ensureNode, refuse } from "../build/setup.mjs";
+import { build } from "../build/make.mjs";
+import { compile, ensureInstalled, ensureNode, refuse } from "../build/setup.mjs";
 import { bin, node } from "./run-node.mjs";
 import { runWithSummary } from "./run-stages.mjs";
 import { coreAndSliceStage, coreStage, fastStage, sliceStage } from "./test-stages.mjs";

@@ -1,9 +1,9 @@
 import { spawnSync } from "node:child_process";
 import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { join, relative } from "node:path";
+import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
-import { generated } from "../../scripts/build/setup.mjs";
+import { generated } from "../../scripts/build/parts.mjs";
 import { writeFiles } from "../support/project.ts";
 import { scratchClone } from "./scratch-clone.ts";
 
@@ -62,7 +62,7 @@ describe("npm run quick in a fresh clone", () => {
   const clone = scratchClone();
   // Otherwise, whichever test runs first would have a further stage.
   beforeAll(() => {
-    for (const file of generated) cpSync(file, join(clone.folder, relative(root, file)));
+    for (const file of generated) cpSync(join(root, file), join(clone.folder, file));
   });
   afterEach(clone.reset);
   afterAll(clone.remove);
@@ -143,12 +143,12 @@ describe("npm run quick in a fresh clone", () => {
   it("builds for a test that loads the build, after the pure tests", () => {
     writeFiles(clone.folder, {
       "src/service/host/built.ts":
-        'export const built: string = new URL("../../../dist/.stamp", import.meta.url).href;\n',
+        'export const built: string = new URL("../../../dist/code-version", import.meta.url).href;\n',
       "src/service/host/built.test.ts": testOf("./built.ts", "built"),
     });
-    rmSync(join(clone.folder, "dist/.stamp"), { force: true });
+    rmSync(join(clone.folder, "dist/code-version"), { force: true });
     const { stdout } = quick(commitment, "src/service/host/built.ts");
     expect(stagesOf(stdout)).toEqual(["✔ lint", "✔ types", "✔ pure tests", "✔ build", "✔ other tests"]);
-    expect(existsSync(join(clone.folder, "dist/.stamp"))).toBe(true);
+    expect(existsSync(join(clone.folder, "dist/code-version"))).toBe(true);
   });
 });

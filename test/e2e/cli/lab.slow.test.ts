@@ -306,7 +306,7 @@ describe("a command in a clone", () => {
   it("a command in a clone reuses an up-to-date build", () => {
     const root = fileURLToPath(new URL("../../..", import.meta.url));
     const bin = join(root, "bin", "quorate.mjs");
-    const builtAt = (): number => statSync(join(root, "dist", ".stamp")).mtimeMs;
+    const builtAt = (): number => statSync(join(root, "dist", "cli", "main.js")).mtimeMs;
     spawnSync(process.execPath, [bin, "--version"]);
     const before = builtAt();
     expect(spawnSync(process.execPath, [bin, "--version"], { encoding: "utf8" }).status).toBe(0);
