@@ -7,7 +7,7 @@ import { lostWithSenderText } from "../../tools/explorer/liveness/lassos.ts";
 import { type ExploreReport, hashUnknown, type RunReport } from "../../tools/reports/reports.ts";
 import { propertyTitle } from "../../tools/reports/text/property-title.ts";
 import type { ExploreTask, RunTask } from "../../tools/searches/search-task.ts";
-import { eventLimitText, stormText } from "../../tools/simulator/engine/liveness.ts";
+import { stormText } from "../../tools/simulator/engine/liveness.ts";
 import { eventsMaxDefault } from "../../tools/simulator/engine/run.ts";
 import { readTrace } from "../../tools/trace/index.ts";
 import { runsOf } from "../textbook/exercise.setup.ts";
@@ -135,15 +135,14 @@ const notPassed = async (report: RunReport, trial: Trial): Promise<Judged | unde
   const failed = await failureIn(report, { kind: "runs" }, trial);
   if (failed !== undefined) return failed;
   if (hash === hashUnknown) return { outcome: "unknown", summary: verdicts[0]?.clause ?? "the search was lost" };
-  const mentioning = (text: string): Verdict | undefined => verdicts.find(({ clause }) => clause?.includes(text));
   const tooLong = `a run has more than ${grouped(eventsMaxDefault)} events`;
-  if (mentioning(stormText) !== undefined)
+  if (verdicts.some(({ cutBy }) => cutBy === "message storm"))
     return {
       outcome: "violated",
       summary: `${stormText}: ${tooLong}. Does each message cause others, even a duplicate?`,
     };
   // A correct hand-in reaches the limit too, if it has one very fast and one very slow timer.
-  const cut = mentioning(eventLimitText);
+  const cut = verdicts.find(({ cutBy }) => cutBy === "event limit");
   if (cut !== undefined)
     return {
       outcome: "unknown",

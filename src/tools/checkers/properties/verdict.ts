@@ -29,6 +29,8 @@ export interface Verdict {
   readonly exercised: number;
   /** One sentence that describes the violation, or says why the verdict is unknown. */
   readonly clause?: string;
+  /** For a verdict of `unknown`: runs reached the event limit. In a `message storm`, messages filled one, and not timers. */
+  readonly cutBy?: "event limit" | "message storm";
   /** For a verdict of `holds`: a note on what the search did not try. */
   readonly notTried?: string;
   /** The id of a scenario in which an adversarial schedule violates this property. */
@@ -58,7 +60,7 @@ export const worst = (outcomes: readonly Outcome[]): Outcome => {
 };
 
 /** The same verdict, but undecided for this reason. What was not tried qualifies only a property that holds. */
-export const undecided = ({ notTried: _, ...verdict }: Verdict, clause: string): Verdict => ({
+export const undecided = ({ notTried: _, cutBy: _cutBy, ...verdict }: Verdict, clause: string): Verdict => ({
   ...verdict,
   verdict: "unknown",
   clause,

@@ -1,4 +1,5 @@
 import { hashWord, type NodeId } from "../../../model/index.ts";
+import type { Owed } from "../engine/recorder.ts";
 import type { BoxCaveats, InternalRunResult, RunSource } from "../engine/run-input.ts";
 import type { Fault } from "../faults/fault.ts";
 import { addTo, type Counts } from "../occurrences/occurrences.ts";
@@ -21,7 +22,7 @@ export class CampaignTotals {
   /** By property: the first violating run, followed by the shortest others. */
   readonly violatingRuns: Map<string, ViolatingRun[]> = new Map();
   /** By property: the number of runs that left it undecided, and the reason in the first of them. */
-  readonly overdue: Map<string, { readonly runs: number; readonly clause: string }> = new Map();
+  readonly overdue: Map<string, Owed & { readonly runs: number }> = new Map();
   readonly exercised: Map<string, number> = new Map();
   readonly faultCounts: Map<string, number> = new Map();
   /** The nodes that some run planned a fault for. */
@@ -83,9 +84,9 @@ export class CampaignTotals {
     for (const node of result.plan.flatMap(nodesOf)) this.faulty.add(node);
     for (const { property, clause } of result.violations)
       this.#addViolation(property, { source, events: result.events, run: this.runs, clause });
-    for (const { property, clause } of result.overdue) {
-      const before = this.overdue.get(property);
-      this.overdue.set(property, { runs: (before?.runs ?? 0) + 1, clause: before?.clause ?? clause });
+    for (const late of result.overdue) {
+      const first = this.overdue.get(late.property) ?? { ...late, runs: 0 };
+      this.overdue.set(late.property, { ...first, runs: first.runs + 1 });
     }
   }
 

@@ -40,6 +40,13 @@ const unknownClause = (
   return `the liveness timeout ended ${runs} too early to tell, but a longer timeout may decide it: ${overdue.clause}`;
 };
 
+/** Whether the event limit is the reason that `unknownClause` gives. */
+const isCutByEventLimit = (id: string, totals: CampaignTotals, enumeration: Enumeration | null): boolean => {
+  if ((totals.exercised.get(id) ?? 0) === 0) return totals.unjudged.has(id) && totals.truncatedRuns > 0;
+  const overdue = totals.overdue.get(id);
+  return overdue === undefined ? enumeration === null : overdue.reachedEventLimit === true;
+};
+
 /** The verdict on one property, given the runs of a campaign. */
 export const verdictOn = (
   { id, name, kind, text }: Pick<AnyProperty, "id" | "name" | "kind" | "text">,
@@ -83,8 +90,10 @@ export const verdictOn = (
   const common = { property: id, ...optionalName, kind, text, strength, exercised } as const;
   if (strength.by === "budget" || exercised === 0) {
     const why = unknownClause(id, prepared, totals, enumeration);
-    const isStorm = totals.hasStorm && why.includes(eventLimitText);
-    return { ...common, verdict: "unknown", clause: isStorm ? `${why}; ${stormText}` : why };
+    const unknown = { ...common, verdict: "unknown", clause: why } as const;
+    if (!isCutByEventLimit(id, totals, enumeration)) return unknown;
+    if (!totals.hasStorm) return { ...unknown, cutBy: "event limit" };
+    return { ...unknown, clause: `${why}; ${stormText}`, cutBy: "message storm" };
   }
   const clause =
     enumeration === null

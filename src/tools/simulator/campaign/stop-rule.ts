@@ -1,4 +1,3 @@
-import { eventLimitText } from "../engine/liveness.ts";
 import type { Prepared } from "../scenario/prepare.ts";
 import { type CampaignTotals, violatingRunsMax } from "./campaign-totals.ts";
 
@@ -38,9 +37,7 @@ const isMet = ({ isWanted, runsAfter, enoughViolations }: StopRule, { violatingR
   );
 
 const isSpent = (eventsMax: number, { events, truncatedRuns, overdue }: CampaignTotals): boolean =>
-  events >= eventsMax ||
-  truncatedRuns > 0 ||
-  [...overdue.values()].some(({ clause }) => clause.includes(eventLimitText));
+  events >= eventsMax || truncatedRuns > 0 || [...overdue.values()].some(({ reachedEventLimit }) => reachedEventLimit);
 
 /**
  * Whether a campaign can end early: a stop rule is met, or all properties are violated. The second condition does not

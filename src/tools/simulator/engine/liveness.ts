@@ -90,5 +90,9 @@ export const resolvePending = (
   recorder.breach(violated);
   const overdue = awaited.filter((late) => !violated.some(({ property }) => property === late.property));
   if (recorder.eventsOffRecord <= input.eventsMax) return overdue;
-  return overdue.map((late) => ({ ...late, clause: `${late.clause} (the run ${eventLimitText})` }));
+  return overdue.map((late) => ({
+    ...late,
+    clause: `${late.clause} (the run ${eventLimitText})`,
+    reachedEventLimit: true,
+  }));
 };

@@ -51,6 +51,8 @@ interface Monitor {
 export interface Owed {
   readonly property: string;
   readonly clause: string;
+  /** The run reached the event limit while it waited for the obligation. */
+  readonly reachedEventLimit?: true;
 }
 
 /** Prefix of the clause of a property whose check gave up. */
