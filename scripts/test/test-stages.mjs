@@ -1,7 +1,7 @@
 // The stages that run tests.
 import { corePicks } from "./core.mjs";
 import { saveCosts, storedCosts } from "./costs.mjs";
-import { firstSeedOf, rotationNumber, slicesOf } from "./rotation.mjs";
+import { firstSeedOf, rotationNumber, roundOf, slicesOf } from "./rotation.mjs";
 import { runTests } from "./run-tests.mjs";
 import { isFast, needsAllCores, needsLargeTools, testFiles } from "./test-files.mjs";
 
@@ -42,7 +42,7 @@ export function rotatingFiles() {
 }
 
 function slicePicks(number) {
-  const slices = slicesOf(rotatingFiles(), storedCosts());
+  const slices = slicesOf(rotatingFiles(), storedCosts(), roundOf(number));
   const at = (number - 1) % slices.length;
   console.log(`slice ${at + 1} of ${slices.length}: ${Math.round(slices[at].seconds)} s of stored costs`);
   return slices[at].picks;

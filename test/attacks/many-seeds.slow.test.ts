@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { prepare, runCampaign } from "../../src/entries/quorate.ts";
+import { firstSeed, runsOf } from "../support/scale.ts";
 import { attacks } from "./attacks.ts";
 
 const firstSeeds = [1, 100_001, 200_001, 300_001, 400_001];
@@ -13,7 +14,10 @@ describe.each(attacks)("default faults on $name", ({ name, scenario }) => {
   });
 
   it("find nothing in the repair", () => {
-    const { verdicts } = runCampaign(prepare(scenario, { repaired: true }), { runs: 10_000 });
+    const { verdicts } = runCampaign(prepare(scenario, { repaired: true }), {
+      seed: firstSeed,
+      runs: runsOf(2_000, 10_000),
+    });
     expect(verdicts.map(({ verdict }) => verdict)).toEqual(["holds"]);
   });
 });

@@ -3,7 +3,7 @@ import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
 import { cheapPicks } from "../../scripts/test/core.mjs";
 import { storedCosts } from "../../scripts/test/costs.mjs";
-import { firstSeedOf, sliceSeconds, slicesOf } from "../../scripts/test/rotation.mjs";
+import { firstSeedOf, roundOf, sliceSecondsMax, slicesOf, slicesPerRound } from "../../scripts/test/rotation.mjs";
 import { isFast, needsLargeTools, testFiles } from "../../scripts/test/test-files.mjs";
 import { rotatingFiles } from "../../scripts/test/test-stages.mjs";
 
@@ -16,19 +16,29 @@ const timesSelected = (slices: Slice[], file: string, name: string): number =>
 describe("the slices", () => {
   const names = ["a (b)", "a (b) c", "a", "$1 * [2]", "five minutes"];
   const tests = { ...Object.fromEntries(names.map((name, at) => [name, at < 4 ? 50 : 300])), longer: 301 };
-  const slices: Slice[] = slicesOf(["large", "small", "new"], {
-    large: { seconds: 900, setupSeconds: 5, tests },
-    small: { seconds: 100 },
+  const costs = { large: { seconds: 900, setupSeconds: 5, tests }, small: { seconds: 100 } };
+  const slicesIn = (round: number): Slice[] => slicesOf(["large", "small", "new"], costs, round);
+
+  it("select small files, new files and new tests once in each round", () => {
+    for (const slices of [slicesIn(0), slicesIn(1)]) {
+      for (const name of ["a new test", "longer than before"])
+        expect(timesSelected(slices, "large", name), name).toBe(1);
+      expect([timesSelected(slices, "small", "any"), timesSelected(slices, "new", "any")]).toEqual([1, 1]);
+    }
   });
 
-  it("select each test once, also a new one", () => {
-    for (const name of [...names, "a new test", "longer than before"])
-      expect(timesSelected(slices, "large", name), name).toBe(1);
-    expect([timesSelected(slices, "small", "any"), timesSelected(slices, "new", "any")]).toEqual([1, 1]);
+  it("take a sample of a large file, and the next round goes on from there", () => {
+    const sampleIn = (round: number) => names.map((name) => timesSelected(slicesIn(round), "large", name));
+    expect([0, 1, 2].map(sampleIn)).toEqual([
+      [1, 1, 1, 1, 0],
+      [1, 1, 0, 0, 1],
+      [0, 0, 1, 1, 1],
+    ]);
+    expect([1, slicesPerRound, slicesPerRound + 1].map(roundOf)).toEqual([0, 0, 1]);
   });
 
   it("leave out a test of more than five minutes", () => {
-    expect(timesSelected(slices, "large", "longer")).toBe(0);
+    expect(timesSelected([0, 1, 2].flatMap(slicesIn), "large", "longer")).toBe(0);
   });
 
   it("reach every test within three rounds, although each run comes with a new file", () => {
@@ -36,19 +46,32 @@ describe("the slices", () => {
     const add = (at: number) => Object.assign(costs, { [`file ${at}`]: { seconds: 1 + ((at * 37) % 60) } });
     for (let at = 0; at < 400; at++) add(at);
     const left = new Set(Object.keys(costs));
-    const count = slicesOf([...left], costs).length;
+    const count = slicesOf([...left], costs, 0).length;
     for (let number = 0; number < 3 * count; number++) {
-      const all: Slice[] = slicesOf(Object.keys(add(400 + number)), costs);
+      const all: Slice[] = slicesOf(Object.keys(add(400 + number)), costs, 0);
       for (const { file } of all[number % all.length]!.picks) left.delete(file);
     }
     expect([...left]).toEqual([]);
   });
 
-  it("of this repository take about five minutes each", () => {
-    for (const { seconds } of slicesOf(rotatingFiles(), storedCosts())) {
-      expect(seconds).toBeGreaterThan(0.4 * sliceSeconds);
-      expect(seconds).toBeLessThan(1.5 * sliceSeconds);
-    }
+  describe.each([0, 1, 2, 3])("of this repository, in round %i,", (round) => {
+    const slices: Slice[] = slicesOf(rotatingFiles(), storedCosts(), round);
+
+    it("are at most 25, and take about ten minutes each", () => {
+      const costs = slices.map(({ seconds }) => seconds);
+      expect(slices.length).toBeLessThanOrEqual(25);
+      expect(costs.reduce((sum, seconds) => sum + seconds) / slices.length).toBeLessThan(sliceSecondsMax);
+      expect(Math.min(...costs)).toBeGreaterThan(0.5 * sliceSecondsMax);
+      expect(Math.max(...costs)).toBeLessThan(1.25 * sliceSecondsMax);
+    });
+
+    it.each([
+      ["test/programs/store/store.slow.test.ts", "under all faults"],
+      ["test/e2e/damage/sweep.slow.test.ts", "flipped bits"],
+    ])("include %s: %s", (file, words) => {
+      const names = Object.keys(storedCosts()[file].tests).filter((name) => name.includes(words));
+      expect(names.map((name) => timesSelected(slices, file, name))).toEqual([1]);
+    });
   });
 });
 

@@ -1,11 +1,16 @@
 import { readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
+import { slicesPerRound } from "../../scripts/test/rotation.mjs";
 import { writeFiles } from "../support/project.ts";
 import { scratchClone } from "./scratch-clone.ts";
 
 const clone = scratchClone();
 afterAll(clone.remove);
+
+const fastFiles = ["src/model/passing", "src/model/failing", "src/model/unloadable", "test/stray", "test/costly"];
+const middleNumber = Math.floor(slicesPerRound / 2) + 1;
+const seed = middleNumber * 2_000 + 1;
 
 const testFile = (body: string) => `import { describe, expect, it } from "vitest";\n${body}`;
 for (const folder of ["src", "test"].map((name) => join(clone.folder, name)))
@@ -16,12 +21,15 @@ writeFiles(clone.folder, {
     sums: { works: "src/model/passing.test.ts: pass", refuses: "src/model/passing.test.ts: is renamed" },
     seeds: { works: "src/model/seeds.slow.test.ts: in the core", refuses: "src/model/removed.slow.test.ts" },
   };`,
-  // With this cost, all files fit into one slice.
-  "test/costs.json": '{ "src/model/seeds.slow.test.ts": { "seconds": 2 } }',
-  ".ci/rotation": "7\n",
+  // This file outweighs all others, so it is in the slice in the middle of the round.
+  "test/costs.json": JSON.stringify({
+    "src/model/seeds.slow.test.ts": { seconds: 100 },
+    ...Object.fromEntries(fastFiles.map((file) => [`${file}.test.ts`, { seconds: 0 }])),
+  }),
+  ".ci/rotation": `${middleNumber}\n`,
   "src/model/seeds.slow.test.ts": testFile(`
     import { firstSeed } from "../../test/support/scale.ts";
-    it("is in the core", () => expect(firstSeed).toBe(14_001));
+    it("is in the core", () => expect(firstSeed).toBe(${seed}));
     it("only rotates", () => expect("the slice").toBe("not run"));`),
   "src/model/passing.test.ts": testFile('it("passes", () => console.log("from a passing test"));'),
   "src/model/failing.test.ts": testFile(`
@@ -89,7 +97,7 @@ describe("the stages of .ci/run", () => {
   it("a slice runs the other tests, and says how to repeat a failure", () => {
     const slice = clone.run("scripts/test.mjs", "slice");
     expect(slice.stdout).toContain("failed: src/model/seeds.slow.test.ts\n    only rotates\n");
-    expect(slice.stdout).toContain("QUORATE_FIRST_SEED=14001 npx vitest run FILE");
+    expect(slice.stdout).toContain(`QUORATE_FIRST_SEED=${seed} npx vitest run FILE`);
     expect(slice.status).toBe(1);
   });
 

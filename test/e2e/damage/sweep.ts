@@ -41,13 +41,25 @@ interface Damage {
   readonly flippedAt?: number;
 }
 
-/** With a stride above 1, only some places of each file, which always include its last byte. */
-function* damagesOf(image: DirectoryImage, stride: number): Generator<Damage> {
+/** Which damages to try: those at every `stride`-th byte of each file, shifted by `offset`. */
+export interface Sample {
+  readonly stride: number;
+  readonly offset: number;
+  readonly clustersMax: number;
+}
+
+/** The last byte is always among them. */
+const placesIn = (length: number, step: number, offset: number): readonly number[] =>
+  Array.from({ length }, (_, back) => length - 1 - back).filter(
+    (_, back) => back === 0 || back % step === offset % step,
+  );
+
+function* damagesOf(image: DirectoryImage, { stride, offset }: Sample): Generator<Damage> {
   for (const [name, bytes] of image) {
     yield { name, what: "removed", bytes: null };
     // The content of the reserve is never read.
     const step = name.startsWith("reserve") ? Math.ceil(bytes.length / 2) : stride;
-    for (let at = bytes.length - 1; at >= 0; at -= step) {
+    for (const at of placesIn(bytes.length, step, offset)) {
       yield { name, what: `cut at ${at}`, bytes: bytes.subarray(0, at) };
       for (let bit = step === 1 ? 0 : at % 8; bit < 8; bit += step === 1 ? 1 : 8)
         yield {
@@ -152,8 +164,8 @@ const runCluster = async (replicas: LocalReplicas, prepared: Prepared, damage: D
   expect((await verifyDirectory(directoryOf(replicas, victim))).damage, what).toEqual([]);
 };
 
-/** Returns the number of damaged directories, and the kinds of results. At most `clustersMax` clusters run. */
-export const sweep = async (stride: number, clustersMax: number) => {
+/** Returns the number of damaged directories, and the kinds of results. */
+export const sweep = async (sample: Sample) => {
   await using replicas = await startReplicas({ storage: { segmentBytes } });
   const prepared = await prepare(replicas);
   const image = prepared.images[prepared.victim]!;
@@ -161,7 +173,7 @@ export const sweep = async (stride: number, clustersMax: number) => {
   const results = new Map<string, Damage>();
   const kinds = new Map<string, Damage>();
   let count = 0;
-  for (const damage of damagesOf(image, stride)) {
+  for (const damage of damagesOf(image, sample)) {
     const result = await openInMemory(damaged(image, damage), prepared.victim);
     const what = `${damage.name} ${damage.what}`;
     expect(result.promises, `${what}: the vote and the identity`).toBe(whole.promises);
@@ -171,7 +183,7 @@ export const sweep = async (stride: number, clustersMax: number) => {
     kinds.set([folder, result.loss, result.files[0]?.split(" ")[1]].filter(Boolean).join(" "), damage);
     count++;
   }
-  const chosen = [...new Set([...kinds.values(), ...results.values()])].slice(0, clustersMax);
+  const chosen = [...new Set([...kinds.values(), ...results.values()])].slice(0, sample.clustersMax);
   for (const damage of chosen) await runCluster(replicas, prepared, damage);
   return { count, clusters: chosen.length, kinds: [...kinds.keys()] };
 };

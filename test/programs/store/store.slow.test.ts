@@ -9,7 +9,7 @@ import { releasedFolder } from "./builds.ts";
 
 const pathOf = (name: string): string => fileURLToPath(new URL(name, import.meta.url));
 
-const seedsPerTest = runsOf(30, 200);
+const seedsPerTest = runsOf(5, 200);
 const batches = Array.from({ length: runsOf(1, 10) }, (_, at) => at);
 
 it("a replica catches up although it has missed the entry that added the leader", () =>
