@@ -1,17 +1,16 @@
 // `npm run quick -- [PATH…]`: what to run after each change. Formats and lints the files or folders, checks their types
-// and runs a few tests that run them. Without a path it takes the files that differ from HEAD. `--all` adds their further
-// tests, and `--list` only prints the tests.
+// and runs the cheapest of their tests. Without a path it takes the files that differ from HEAD. `--all` adds their
+// further tests, and `--list` only prints the tests.
 import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { build, make } from "./build/make.mjs";
-import { generated } from "./build/parts.mjs";
 import { ensureInstalled, ensureNode, refuse, root } from "./build/setup.mjs";
 import { checkTypes, isOutsideProjects, lintFiles } from "./test/check-files.mjs";
-import { wholeFiles } from "./test/picks.mjs";
+import { relatedTests } from "./test/related-tests.mjs";
 import { runWithSummary } from "./test/run-stages.mjs";
 import { runTests } from "./test/run-tests.mjs";
-import { filesIn, isPure, namedPath, needsLargeTools, testFiles } from "./test/test-files.mjs";
+import { filesIn, isPure, namedPath } from "./test/test-files.mjs";
 
 function listWithGit(...args) {
   const { status, stdout } = spawnSync("git", [...args, "-z"], { cwd: root, encoding: "utf8" });
@@ -33,32 +32,25 @@ if (changed.length === 0) {
   console.error("No file differs from HEAD. To check others: npm run quick -- src/model");
   process.exit(0);
 }
-ensureNode();
-ensureInstalled();
-// These need the installed packages.
-const { isModule, saveImports } = await import("./test/imports.mjs");
-const { needsBuild, needsGenerated, relatedTests } = await import("./test/related-tests.mjs");
 
 // A deleted file leaves only the types of its importers to check.
 const paths = changed.filter((path) => existsSync(join(root, path)));
 const files = paths.flatMap(filesIn);
-const runnable = testFiles().filter((test) => !needsLargeTools(test) || files.includes(test));
-const { picks: closest, further, untested } = relatedTests(paths, runnable);
-const picks = args.includes("--all") ? wholeFiles([...closest.map(({ file }) => file), ...further]) : closest;
-const tests = [...new Set(picks.map(({ file }) => file))].sort();
-saveImports();
+const { picks: fitting, leftOut, untested } = relatedTests(paths);
+const picks = args.includes("--all") ? [...fitting, ...leftOut] : fitting;
+const filesOf = (some) => [...new Set(some.map(({ file }) => file))].sort();
+const tests = filesOf(picks);
 
-const otherTests =
-  "Write a test that imports it, or record anew which tests run it: `npm run test:sources`. The studio's tests run with `npm run test:web`, and those of pages with `npm run quick -- test/repository/docs.slow.test.ts`.";
-// The user expects tests for a path that they name, and for changed code. A change of a page has none.
-const isWithout = (path) => (isModule(path) ? untested.includes(path) : named.length > 0 && tests.length === 0);
-const without = paths.filter((path) => isWithout(path) && (named.length > 0 || path.startsWith("src/")));
-const missingTests = without.length > 0 && `no test is known to run ${without.join(", ")}. ${otherTests}`;
+const unlisted = untested.filter((path) => path.startsWith("src/") && !/\.(md|json|txt)$/.test(path));
+const missingFeature =
+  unlisted.length > 0 && `no feature has ${unlisted.join(", ")}. Add it to the \`sources\` of a row in test/features.`;
 if (args.includes("--list")) {
-  if (missingTests) refuse(1, missingTests);
+  if (missingFeature) refuse(1, missingFeature);
   for (const test of tests) console.log(test);
   process.exit(0);
 }
+ensureNode();
+ensureInstalled();
 
 function testStage(name, selected) {
   // Each further worker loads the modules again, which costs more than a few pure files take.
@@ -68,24 +60,19 @@ function testStage(name, selected) {
 }
 
 const outside = files.filter(isOutsideProjects);
-// A test that imports the package gets its types from dist/, even if it loads nothing from there.
-const buildsFirst = outside.some((file) => needsBuild(file) || !existsSync(join(root, "dist")));
-const buildsLater = !buildsFirst && tests.some(needsBuild);
-// Generating takes seconds. A lesson only selects the source files that the studio shows, which can wait for the build.
-const changesProtocol = files.some((file) => !/\.(lesson|playground|picture|views)\.ts$|\/exercise\//.test(file));
-const generates =
-  !buildsFirst &&
-  (!generated.every((path) => existsSync(join(root, path))) || (changesProtocol && tests.some(needsGenerated)));
-const [first, later] = [tests.filter(isPure), tests.filter((test) => !isPure(test))];
+const pureTests = tests.filter(isPure);
+const otherTests = tests.filter((test) => !isPure(test));
+// Tests that aren't pure may import the package, whose types are in dist/.
+const buildsFirst = !outside.every(isPure);
+const buildsLater = !buildsFirst && otherTests.length > 0;
 const stages = [
   files.length > 0 && { name: "lint", run: () => lintFiles(files) },
-  buildsFirst && { name: "build", run: build },
-  generates && { name: "generate", run: () => make(["generated"]) },
+  buildsFirst ? { name: "build", run: build } : { name: "generate", run: () => make(["generated"]) },
   { name: "types", run: () => checkTypes(outside) },
-  testStage("pure tests", first),
+  testStage("pure tests", pureTests),
   buildsLater && { name: "build", run: build },
-  testStage("other tests", later),
-  missingTests && { name: "selection", run: () => false, remedy: missingTests },
+  testStage("other tests", otherTests),
+  missingFeature && { name: "selection", run: () => false, remedy: missingFeature },
 ];
 
 const listedMax = 8;
@@ -99,15 +86,8 @@ function listed(title, items) {
 await runWithSummary(stages.filter(Boolean), {
   notes: [
     "Left out:",
-    ...listed(
-      "further tests of this code (add --all):",
-      further.filter((test) => !tests.includes(test)),
-    ),
-    ...listed("tests of these files, since none is known to run them:", untested),
-    ...listed(
-      "tests of these files, which are not code:",
-      paths.filter((path) => files.includes(path) && !isModule(path)),
-    ),
+    ...listed("further tests in these files (add --all):", filesOf(leftOut.filter((pick) => !picks.includes(pick)))),
+    ...listed("tests of these files, which belong to no feature:", untested),
     `  ${buildsFirst || buildsLater ? "" : "the build, "}style, the types of other tests, and all other tests (npm test)`,
   ],
 });

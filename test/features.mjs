@@ -3,6 +3,9 @@
 // Each feature names tests in which it `works`, and tests in which it finds a fault or `refuses`. A string is `FILE`, or
 // `FILE: WORDS` for each test whose full name contains the words. A string that selects no test fails the run.
 //
+// `npm run quick` runs a feature's tests after a change to one of its `sources`. Each is the beginning of a path, in which
+// `*` matches any text. Every file in src belongs to a feature.
+//
 // Name the cheapest tests that check different behaviours, and leave repetitions to the rotation. A selected test must
 // not depend on one that is not selected. Fast tests are named too, so that renaming a file can't drop a feature.
 import { course } from "./features/course.mjs";

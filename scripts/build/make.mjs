@@ -19,7 +19,7 @@ function fingerprintOf(name) {
 }
 
 /** A part's stamp has its fingerprint, and then the files that it wrote. */
-export const stampOf = (name) => join(root, ".cache", "built", name);
+const stampOf = (name) => join(root, ".cache", "built", name);
 
 function isCurrent(name) {
   if (!existsSync(stampOf(name))) return false;

@@ -16,10 +16,8 @@ function pickOf(feature, text) {
 }
 
 /** Each pick has the message for the case that it selects no test. */
-export const featurePicks = () =>
-  Object.entries(features).flatMap(([feature, { works, refuses }]) =>
-    [works, refuses].flat().map((text) => pickOf(feature, text)),
-  );
+export const featurePicks = (names = Object.keys(features)) =>
+  names.flatMap((name) => [features[name].works, features[name].refuses].flat().map((text) => pickOf(name, text)));
 
 /** This test is cheap only after the other tests of its file, since it searches for what they have not reached. */
 const lastTest = "reaches every mark of the modules of its scenarios";

@@ -1,93 +1,113 @@
-// Selects tests that run a file: those that were seen to call its functions, and those that import it. A longer import
-// path proves nothing, since most tests load most modules. Paths are relative to the root.
+// Selects the tests that `npm run quick` runs for some files and folders. Paths are relative to the root.
 import { readFileSync } from "node:fs";
-import { basename, dirname, join } from "node:path";
+import { basename, dirname, join, posix } from "node:path";
+import { testsOfEachScenario } from "../../test/features/course.mjs";
+import { features } from "../../test/features.mjs";
 import { root } from "../build/setup.mjs";
-import { corePicks } from "./core.mjs";
-import { storedCosts } from "./costs.mjs";
-import { dependenciesOf, isModule, moduleAt, withDependencies } from "./imports.mjs";
-import { memoized } from "./memoized.mjs";
-import { wholeFiles } from "./picks.mjs";
+import { corePicks, featurePicks } from "./core.mjs";
+import { otherSecondsOf, storedCosts } from "./costs.mjs";
+import { escaped, wholeFiles } from "./picks.mjs";
 import { costOfFile } from "./rotation.mjs";
-import { storedTestsBySource } from "./sources-run.mjs";
-import { filesIn, isFast, isPure } from "./test-files.mjs";
+import { filesIn, isFast, isPure, needsLargeTools, testFiles } from "./test-files.mjs";
 
-const reaches = (file, isWanted) => [...withDependencies([file])].some(isWanted);
+/** With the build, the linter and the compiler, `npm run quick` then stays within two CPU minutes. */
+const cpuSecondsMax = 60;
 
-/** Whether a file or one of its dependencies loads dist/ or starts the command. */
-export const needsBuild = (file) => reaches(file, (path) => !isPure(path) && moduleAt(path).mentionsBuild);
+const textOf = (file) => readFileSync(join(root, file), "utf8");
 
-export const needsGenerated = memoized((file) => reaches(file, (path) => moduleAt(path).importsGenerated));
+const patterns = new Map();
 
-function importersByFile(tests) {
-  const importers = new Map();
-  for (const file of withDependencies(tests))
-    for (const imported of dependenciesOf(file)) importers.set(imported, [...(importers.get(imported) ?? []), file]);
-  return importers;
+export function matchesSource(source, file) {
+  if (!patterns.has(source)) patterns.set(source, new RegExp(`^${source.split("*").map(escaped).join(".*")}`));
+  return patterns.get(source).test(file);
 }
 
-/** A helper of tests, or a file with only data, has no record of calls. It runs wherever its importers run. */
-const runsWithImporters = (file) =>
-  !file.startsWith("src/") ||
-  file.includes("/test-support/") ||
-  !/=>|\bfunction\b|\bclass\b|\) \{/.test(readFileSync(join(root, file), "utf8"));
+/** The names of the features that a file belongs to. */
+export const featuresOf = (file) =>
+  Object.keys(features).filter((name) => features[name].sources.some((source) => matchesSource(source, file)));
 
-/** The tests that import a file, and those that were seen to call it. */
-function testsOf(file, { tests, importers, recorded }) {
-  const files = new Set([file]);
-  for (const path of files)
-    if (!tests.has(path) && runsWithImporters(path)) for (const next of importers.get(path) ?? []) files.add(next);
-  const existing = (paths) => [...new Set(paths)].filter((path) => tests.has(path));
-  return {
-    importing: existing([...files].flatMap((path) => [path, ...(importers.get(path) ?? [])])),
-    calling: existing([...files].flatMap((path) => recorded[path] ?? [])),
-  };
-}
-
-const closestMax = 3;
 const stemOf = (file) => basename(file).split(".")[0];
 
-/** The tests beside a file that have its name, and the cheapest of the others. Slow files run only their core tests. */
-function closestOf(file, { importing, calling }, { core, costs }) {
-  const own = importing.filter((test) => dirname(test) === dirname(file) && stemOf(test) === stemOf(file));
-  const secondsOf = (test) => (isFast(test) ? 0 : 100) + costOfFile(test, costs).seconds;
-  const cheapest = (tests) => tests.toSorted((one, other) => secondsOf(one) - secondsOf(other)).slice(0, closestMax);
-  if (calling.length === 0) return wholeFiles(own.length > 0 ? own : cheapest(importing));
-  const coreOf = (test) => {
-    const picks = core.filter((pick) => pick.file === test);
-    return picks.length > 0 ? picks : [{ file: test }];
-  };
-  return [...wholeFiles(own), ...cheapest(calling).flatMap(coreOf)];
+const importsOf = (test) =>
+  [...textOf(test).matchAll(/"(\.\.?\/[^"]+)"/g)].map(([, path]) => posix.join(dirname(test), path));
+
+/** The tests beside a source that have its name. A helper of tests has no feature, so it takes its importers. */
+function ownTestsOf(file, tests) {
+  const isHelper = !file.startsWith("src/") || file.includes("/test-support/");
+  if (isHelper) return tests.filter((test) => importsOf(test).includes(file));
+  return tests.filter((test) => dirname(test) === dirname(file) && stemOf(test) === stemOf(file));
 }
 
-/** A file with only types or re-exports has nothing to test. */
-const hasCode = (file) => !/^src\/.*(?<!\.test)\.ts$/.test(file) || moduleAt(file).declared.length > 0;
+function scenarioPicksOf(file) {
+  if (!/^src\/course\/.*\.scenario\.ts$/.test(file)) return [];
+  const ids = [...textOf(file).matchAll(/^ {2}id: "([^"]+)",$/gm)].map(([, id]) => id);
+  return ids.flatMap((id) => testsOfEachScenario.map((test) => ({ file: test, pattern: `${escaped(id)}(?![\\w-])` })));
+}
+
+/** A slow file is represented by its tests in the core, if it has any. */
+function picksOfTests(tests) {
+  const core = corePicks();
+  return tests.flatMap((test) => {
+    const picks = isFast(test) ? [] : core.filter(({ file }) => file === test);
+    return picks.length > 0 ? picks : [{ file: test }];
+  });
+}
+
+/** Stored costs are elapsed times, and a test that starts processes may keep two cores busy. */
+function cpuSecondsOf({ file, pattern }, costs) {
+  const cost = costOfFile(file, costs);
+  const cores = isPure(file) ? 1 : 2;
+  if (pattern === undefined || cost.tests === undefined) return cores * cost.seconds;
+  const selected = Object.entries(cost.tests).filter(([name]) => new RegExp(pattern).test(name));
+  // Which of the cheap tests the pattern selects is not known.
+  const otherSeconds = Math.min(otherSecondsOf(cost), cost.setupSeconds + 2);
+  return cores * selected.reduce((sum, [, seconds]) => sum + seconds, otherSeconds);
+}
+
+/** Takes the groups of picks in their order, each from its cheapest pick on, as long as they fit. */
+function withinBudget(groups) {
+  const costs = storedCosts();
+  const byCost = (one, other) => cpuSecondsOf(one, costs) - cpuSecondsOf(other, costs);
+  const picks = [];
+  const leftOut = [];
+  let spentSeconds = 0;
+  for (const pick of groups.flatMap((group) => group.toSorted(byCost))) {
+    const covers = ({ file, pattern }) => file === pick.file && (pattern === undefined || pattern === pick.pattern);
+    if (picks.some(covers)) continue;
+    const seconds = cpuSecondsOf(pick, costs);
+    if (spentSeconds + seconds > cpuSecondsMax) {
+      leftOut.push(pick);
+      continue;
+    }
+    picks.push(pick);
+    spentSeconds += seconds;
+  }
+  return { picks, leftOut };
+}
 
 /**
- * Selects the tests in `paths`, which are files or folders, and the closest tests of each file that has none there.
- * `further` lists the other tests of the files, and `untested` the files that no known test runs.
+ * Test files among `paths` run whole. The other `picks` are the tests that lie with the files, and those of their
+ * features, as far as the time allows. `leftOut` has the rest of them, and `untested` the paths without any.
  */
-export function relatedTests(paths, allTests) {
-  const known = { tests: new Set(allTests), importers: importersByFile(allTests), recorded: storedTestsBySource() };
-  const ranking = { core: corePicks(), costs: storedCosts() };
-  const files = paths.flatMap(filesIn).filter(isModule);
-  const own = files.filter((file) => known.tests.has(file));
-  const others = files
-    .filter((file) => !known.tests.has(file) && hasCode(file))
-    .map((file) => ({ file, ...testsOf(file, known) }))
-    .map((found) => ({ ...found, all: [...found.importing, ...found.calling] }));
-  const foldersWithTests = paths.filter((path) => own.some((test) => test.startsWith(`${path}/`)));
-  const picks = [
-    ...wholeFiles(own),
-    ...others
-      .filter(({ file }) => !foldersWithTests.some((folder) => file.startsWith(`${folder}/`)))
-      .filter(({ all }) => !all.some((test) => own.includes(test)))
-      .flatMap((found) => closestOf(found.file, found, ranking)),
-  ];
-  const isPicked = (test) => picks.some(({ file }) => file === test);
+export function relatedTests(paths) {
+  const allTests = testFiles();
+  const tests = allTests.filter((test) => !needsLargeTools(test));
+  const named = paths.filter((path) => allTests.includes(path));
+  const found = paths
+    .filter((path) => !named.includes(path))
+    .map((path) => {
+      const files = filesIn(path);
+      const own = files[0] === path ? ownTestsOf(path, tests) : tests.filter((test) => files.includes(test));
+      return { path, own, features: files.flatMap(featuresOf) };
+    });
+  const { picks, leftOut } = withinBudget([
+    picksOfTests([...new Set(found.flatMap(({ own }) => own))]),
+    featurePicks([...new Set(found.flatMap(({ features }) => features))]),
+    paths.flatMap(scenarioPicksOf),
+  ]);
   return {
-    picks,
-    further: [...new Set(others.flatMap(({ all }) => all))].filter((test) => !isPicked(test)).sort(),
-    untested: others.filter(({ all }) => all.length === 0).map(({ file }) => file),
+    picks: [...wholeFiles(named), ...picks],
+    leftOut: leftOut.filter(({ file }) => !named.includes(file)),
+    untested: found.filter(({ own, features }) => own.length + features.length === 0).map(({ path }) => path),
   };
 }

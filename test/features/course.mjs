@@ -2,12 +2,14 @@
 import { tests } from "./tests.mjs";
 
 const topic = (folder) => ({
+  sources: [`src/course/textbook/${folder}/`],
   works: `src/course/textbook/${folder}/conformance.test.ts: holds in`,
   refuses: `src/course/textbook/${folder}/known-bugs.test.ts: mutants finds`,
 });
 
 /** One correct solution, and mistakes that between them cover each test and property that any mistake names. */
-const grader = (exercise, solution) => ({
+const grader = (exercise, folder, solution) => ({
+  sources: [`src/course/textbook/${folder}/exercise/`, `test/exercises/${exercise}/`],
   works: [
     `test/exercises/all-cases.slow.test.ts: ${exercise} passes ${solution} in every stage`,
     "test/exercises/definitions.test.ts: has the stored points",
@@ -17,6 +19,16 @@ const grader = (exercise, solution) => ({
     `test/exercises/properties.test.ts: ${exercise}`,
   ],
 });
+
+/** These have a test for each scenario of the lab, with its id in the name. `npm run quick` runs those of a changed file. */
+export const testsOfEachScenario = [
+  "src/course/lab/catalog/refutations.slow.test.ts",
+  "src/course/lab/long-delays.slow.test.ts",
+  "src/studio/engine/scenario-views.slow.test.ts",
+  "src/studio/engine/whole-lab.slow.test.ts",
+  "test/conformance/named-is-drawn.slow.test.ts",
+  "test/e2e/cli/processes-of-lab.slow.test.ts",
+];
 
 export const course = {
   // Textbook
@@ -35,6 +47,7 @@ export const course = {
   "textbook: snapshots": topic("snapshots"),
   "textbook: transactions": topic("transactions"),
   "textbook: clocks": {
+    sources: ["src/course/textbook/clocks/"],
     works: [
       "src/course/textbook/clocks/conformance.test.ts: holds in",
       "src/course/textbook/clocks/acceptance.slow.test.ts",
@@ -42,22 +55,27 @@ export const course = {
     refuses: "src/course/textbook/clocks/conformance.test.ts: breaks",
   },
   "textbook: fallacies": {
+    sources: ["src/course/textbook/fallacies/"],
     works: "src/course/textbook/fallacies/conformance.test.ts: holds in",
     refuses: "src/course/textbook/fallacies/conformance.test.ts: breaks",
   },
   "textbook: system models": {
+    sources: ["src/course/textbook/models/"],
     works: "src/course/textbook/models/conformance.test.ts: holds in",
     refuses: "src/course/textbook/models/conformance.test.ts: breaks",
   },
   "textbook: remote calls": {
+    sources: ["src/course/textbook/rpc/"],
     works: "src/course/textbook/rpc/conformance.test.ts: holds in",
     refuses: "src/course/textbook/rpc/conformance.test.ts: breaks",
   },
   "textbook: consensus": {
+    sources: ["src/course/textbook/consensus/"],
     works: "src/course/textbook/consensus/conformance.slow.test.ts: holds in",
     refuses: "src/course/textbook/consensus/conformance.slow.test.ts: breaks",
   },
   "textbook: replicated logs": {
+    sources: ["src/course/textbook/consensus/log/"],
     works: tests(
       "src/course/textbook/consensus/log/log.slow.test.ts",
       "Multi-Paxos fills",
@@ -67,10 +85,12 @@ export const course = {
     refuses: tests("src/course/textbook/consensus/log/log.slow.test.ts", "mutants finds", "Flexible Paxos refuses"),
   },
   "textbook: Raft of figure 2": {
+    sources: ["src/course/textbook/consensus/raft/"],
     works: "src/course/textbook/consensus/raft/figure-2.test.ts",
     refuses: "src/course/textbook/consensus/raft/figure-2.test.ts: mutants finds",
   },
   "textbook: Byzantine protocols": {
+    sources: ["src/course/textbook/byzantine/"],
     works: "src/course/textbook/byzantine/conformance.slow.test.ts: holds in",
     refuses: [
       "src/course/textbook/byzantine/conformance.slow.test.ts: breaks",
@@ -78,16 +98,44 @@ export const course = {
     ],
   },
   "textbook: properties and settings": {
+    sources: ["src/course/textbook/*properties.ts", "src/course/textbook/*.setup.ts", "src/course/textbook/peers.ts"],
     works: "src/course/lab/every-scenario.test.ts: each scenario has the stored",
     refuses: "test/course/textbook-properties.test.ts",
+  },
+  "the lab's lists": {
+    sources: [
+      "src/course/*scenario*.ts",
+      "src/course/*.story.ts",
+      "src/course/*/known-bugs.ts",
+      "src/course/*/examples.ts",
+      "src/course/*/README.md",
+      "src/course/lab/",
+    ],
+    works: [
+      "src/course/lab/catalog/bug-names.test.ts",
+      "src/course/lab/catalog/commands.test.ts",
+      "src/course/lab/labels.test.ts",
+      "src/course/lab/readmes.test.ts",
+      "src/course/lab/syllabus/course.test.ts",
+      "src/course/lab/telling-runs.test.ts",
+      "src/studio/engine/examples.slow.test.ts: is narrated, fits on a screen",
+    ],
+    refuses: ["src/course/lab/load-topic.test.ts", "src/course/lab/unknown-fields.test.ts"],
   },
 
   // Lessons
   "lessons: scripts and captions": {
+    sources: [
+      "src/course/textbook/*.lesson.ts",
+      "src/course/textbook/*.picture.ts",
+      "src/course/lab/syllabus/",
+      "src/tools/lesson-engine/",
+    ],
     works: "src/course/lab/syllabus/lessons.test.ts",
     refuses: "src/course/lab/syllabus/lesson-moves.test.ts: is violated once nothing can happen",
   },
   "lessons: every playground": {
+    sources: ["src/course/textbook/*.playground.ts", "src/tools/lesson-engine/playground/"],
     works: "src/course/lab/syllabus/playgrounds.slow.test.ts: each solution reaches its goal",
     refuses: [
       "src/course/lab/syllabus/playgrounds.slow.test.ts: each solution and its near misses",
@@ -97,22 +145,24 @@ export const course = {
     ],
   },
   "lessons: a lecturer's own": {
+    sources: ["src/cli/commands/learn/studio/own-lessons", "src/entries/lesson.ts"],
     works: "test/released/course.slow.test.ts: a lecturer's file of lessons",
     refuses: "test/e2e/cli/studio.slow.test.ts: quorate studio --lessons",
   },
 
   // Graders
-  "grader: vector-clocks": grader("vector-clocks", "counters.ts"),
-  "grader: exactly-once-rpc": grader("exactly-once-rpc", "call-log.ts"),
-  "grader: reliable-broadcast": grader("reliable-broadcast", "eager.ts"),
-  "grader: causal-broadcast": grader("causal-broadcast", "waiting.ts"),
-  "grader: atomic-register": grader("atomic-register", "fast-reads.ts"),
-  "grader: two-phase-commit": grader("two-phase-commit", "polling.ts"),
-  "grader: paxos": grader("paxos", "classic.ts"),
-  "grader: raft": grader("raft", "figure-2.ts"),
-  "grader: key-value": grader("key-value", "one-server.ts"),
-  "grader: sharded-store": grader("sharded-store", "pull.ts"),
+  "grader: vector-clocks": grader("vector-clocks", "clocks/logical", "counters.ts"),
+  "grader: exactly-once-rpc": grader("exactly-once-rpc", "rpc", "call-log.ts"),
+  "grader: reliable-broadcast": grader("reliable-broadcast", "broadcast/reliable", "eager.ts"),
+  "grader: causal-broadcast": grader("causal-broadcast", "broadcast/ordered", "waiting.ts"),
+  "grader: atomic-register": grader("atomic-register", "registers", "fast-reads.ts"),
+  "grader: two-phase-commit": grader("two-phase-commit", "commit", "polling.ts"),
+  "grader: paxos": grader("paxos", "consensus/paxos", "classic.ts"),
+  "grader: raft": grader("raft", "consensus/raft", "figure-2.ts"),
+  "grader: key-value": grader("key-value", "consensus/key-value", "one-server.ts"),
+  "grader: sharded-store": grader("sharded-store", "sharding", "pull.ts"),
   "exercise start": {
+    sources: ["src/cli/commands/learn/exercise/", "src/course/textbook/*exercise/texts.ts"],
     works: [
       ...tests("test/exercises/command.slow.test.ts", "writes the starting file of", "lists the exercises"),
       "test/e2e/cli/transcripts.slow.test.ts: the transcript of exercise",
@@ -124,6 +174,7 @@ export const course = {
     ),
   },
   "exercise check: a class": {
+    sources: ["src/cli/commands/learn/exercise/", "src/course/hand-ins/"],
     works: tests(
       "test/exercises/command.slow.test.ts",
       "grades each file of a class alone",
@@ -146,6 +197,7 @@ export const course = {
     ],
   },
   "exercise check: hand-ins of several files": {
+    sources: ["src/course/bundler/", "src/course/lab/exercises/"],
     works: [
       "test/exercises/imports.test.ts: compiles",
       "test/exercises/several-files.slow.test.ts: says in each report",
@@ -156,10 +208,12 @@ export const course = {
     ],
   },
   "exercises: supplied stacks": {
+    sources: ["src/course/lab/exercises/", "src/entries/lab-raft.ts"],
     works: "test/exercises/imports.test.ts: runs a supplied stack",
     refuses: "test/exercises/imports.test.ts: keeps a hand-in from",
   },
   "exercise check: scores and replay": {
+    sources: ["src/course/grading/"],
     works: [
       "test/exercises/scores.test.ts",
       "test/exercises/other-commands.slow.test.ts: replays the counterexample of a grade",
@@ -167,6 +221,7 @@ export const course = {
     refuses: "test/exercises/scores.test.ts: counts no stage after one that failed",
   },
   "exercises: a teacher's own": {
+    sources: ["src/course/lab/exercises/", "src/course/textbook/exercise"],
     works: "test/exercises/command.slow.test.ts: replays a hand-in for a teacher's exercise",
     refuses: [
       "test/exercises/definitions.test.ts: refuses a teacher's definition",
@@ -176,10 +231,19 @@ export const course = {
 
   // Commands
   "quorate demo, help and completion": {
+    sources: [
+      "src/cli/commands/learn/demo",
+      "src/cli/commands/completion",
+      "src/cli/commands/index",
+      "src/cli/command-line",
+      "src/cli/main",
+      "src/cli/program",
+    ],
     works: tests("test/e2e/cli/lab.slow.test.ts", "quorate demo", "help lists every command", "completion includes"),
     refuses: "test/e2e/cli/lab.slow.test.ts: help for an unknown command",
   },
   "quorate lab": {
+    sources: ["src/cli/commands/learn/lab/", "src/course/lab/syllabus/"],
     works: [
       "test/e2e/cli/lab.slow.test.ts: quorate lab",
       "test/e2e/cli/transcripts.slow.test.ts: the transcript of lab",
@@ -188,6 +252,7 @@ export const course = {
     refuses: "test/repository/lab-pages.test.ts: the check detects a missing scenario",
   },
   "quorate play": {
+    sources: ["src/cli/commands/learn/play", "src/course/service-scenarios/raft/scripted/"],
     works: ["test/e2e/cli/play.test.ts", "src/course/service-scenarios/raft/scripted/situations.test.ts"],
     refuses: [
       "test/e2e/cli/play.test.ts: refuses an unknown name",
@@ -198,10 +263,12 @@ export const course = {
     ],
   },
   "quorate happened-before": {
+    sources: ["src/cli/commands/learn/happened-before"],
     works: "test/e2e/cli/happened-before.test.ts",
     refuses: "test/e2e/cli/happened-before.test.ts: exits with 2 if deliveries are not linked",
   },
   "quorate models": {
+    sources: ["src/cli/commands/learn/models/", "src/course/lab/catalog/minimum-models"],
     works: ["src/course/lab/catalog/minimum-models.test.ts", "test/course/result-tables.test.ts: the weakest model"],
     refuses: tests(
       "test/course/minimum-models.slow.test.ts",
@@ -211,6 +278,7 @@ export const course = {
     ),
   },
   "quorate bounds": {
+    sources: ["src/cli/commands/learn/bounds/", "src/course/lab/catalog/bounds"],
     works: [
       "test/e2e/cli/bounds.slow.test.ts: hexagon argument",
       "test/e2e/cli/transcripts.slow.test.ts: the transcript of bounds",
@@ -219,6 +287,7 @@ export const course = {
     refuses: ["test/e2e/cli/options.slow.test.ts: quorate bounds", "test/e2e/cli/bounds.slow.test.ts: the verdict of"],
   },
   "quorate measure": {
+    sources: ["src/cli/commands/learn/measure/", "src/course/lab/measure/"],
     works: [
       "test/e2e/cli/measure.test.ts: plots a probability beside its label",
       "test/e2e/cli/transcripts.slow.test.ts: the transcript of measure",
@@ -226,6 +295,7 @@ export const course = {
     refuses: "test/e2e/cli/measure.test.ts",
   },
   "quorate swim": {
+    sources: ["src/cli/commands/learn/swim/"],
     works: tests(
       "test/e2e/cli/swim.slow.test.ts",
       "a member is listed as alive",

@@ -9,6 +9,7 @@ const etcdTranscripts = "test/e2e/service/etcd/transcripts.slow.test.ts";
 export const service = {
   // Under the simulator
   Raft: {
+    sources: ["src/service/consensus/raft/", "src/course/service-scenarios/raft/"],
     works: [
       "src/service/consensus/raft/raft.test.ts",
       ...tests(
@@ -22,6 +23,7 @@ export const service = {
     refuses: "src/course/service-scenarios/raft/known-bugs.slow.test.ts: mutants finds",
   },
   PBFT: {
+    sources: ["src/service/consensus/pbft/", "src/course/service-scenarios/pbft/"],
     works: [
       "src/service/consensus/pbft/one-liar.test.ts",
       ...tests("src/service/consensus/pbft/pbft.slow.test.ts", "holds in", "makes progress", "doubles its timeout"),
@@ -29,6 +31,7 @@ export const service = {
     refuses: "src/service/consensus/pbft/pbft.slow.test.ts: mutants finds",
   },
   "replication and sessions": {
+    sources: ["src/service/replication/", "src/course/service-scenarios/replication/"],
     works: [
       "src/service/replication/sessions/client-sessions.test.ts",
       "src/course/service-scenarios/store/conformance.slow.test.ts: service/counter holds in",
@@ -41,6 +44,7 @@ export const service = {
     ],
   },
   "the store's state machine": {
+    sources: ["src/service/store/", "src/course/service-scenarios/store/"],
     works: [
       "src/service/store/kv/key-value-machine.test.ts",
       "src/course/service-scenarios/store/coordination-model.slow.test.ts",
@@ -52,6 +56,12 @@ export const service = {
     ],
   },
   "the store's files": {
+    sources: [
+      "src/service/store/backend/",
+      "src/service/store/history/",
+      "src/service/store/snapshots/",
+      "src/model/files/",
+    ],
     works: [
       "src/course/service-scenarios/store/engine.slow.test.ts",
       "test/e2e/service/store-files.slow.test.ts: a short absence is made up from the log",
@@ -61,6 +71,13 @@ export const service = {
 
   // Using the store
   "store: keys": {
+    sources: [
+      "src/service/client/kv/",
+      "src/cli/commands/store/kv/",
+      "src/cli/commands/store/with-client",
+      "src/cli/commands/store/quoted-bytes",
+      "src/service/server/frontends/native/",
+    ],
     works: [
       "test/e2e/service/key-value.test.ts",
       "test/e2e/service/range-stream.test.ts",
@@ -72,6 +89,7 @@ export const service = {
     refuses: ["test/e2e/service/wrong-arguments.test.ts", "test/e2e/cli/cluster.test.ts"],
   },
   "store: the client's connection": {
+    sources: ["src/service/client/", "src/service/wire/", "src/service/host/transport/", "src/service/host/bare/"],
     works: [
       "test/e2e/service/closing-client.test.ts",
       "test/e2e/service/cut-client.test.ts",
@@ -80,6 +98,7 @@ export const service = {
     refuses: ["test/e2e/service/outages.test.ts", "src/service/client/service-errors.test.ts"],
   },
   "store: transactions": {
+    sources: ["src/service/store/kv/transaction", "src/cli/commands/store/kv/"],
     works: [
       "src/service/store/kv/transaction.test.ts",
       "test/e2e/service/coordination-commands.slow.test.ts: a transaction read from a UTF-16 file",
@@ -93,6 +112,12 @@ export const service = {
     ],
   },
   "store: history, watches and leases": {
+    sources: [
+      "src/service/client/coordination/",
+      "src/cli/commands/store/compact",
+      "src/cli/commands/store/lease",
+      "src/cli/commands/store/until-stopped",
+    ],
     works: [
       "test/e2e/service/pushed-watches.test.ts",
       ...tests("test/e2e/service/store-history.slow.test.ts", "reads at old revisions", "thousands of leases"),
@@ -107,6 +132,12 @@ export const service = {
     ],
   },
   "store: locks and elections": {
+    sources: [
+      "src/service/client/coordination/",
+      "src/service/store/coordinator/",
+      "src/cli/commands/store/lock/",
+      "src/tools/child-processes/",
+    ],
     works: [
       "test/e2e/service/coordination.test.ts",
       "test/e2e/service/lock-queue.test.ts",
@@ -123,10 +154,16 @@ export const service = {
     ],
   },
   "store: HTTP": {
+    sources: ["src/service/server/frontends/http/", "src/service/server/frontends/in-process/"],
     works: ["test/e2e/service/http.test.ts", "test/e2e/service/http-semantics.test.ts", serializableReads],
     refuses: "test/e2e/service/http.test.ts: is refused with 413",
   },
   "store: custom state machines": {
+    sources: [
+      "src/cli/commands/operate/load-machine",
+      "src/service/server/replica/watched-machine",
+      "src/service/replication/files/",
+    ],
     works: [
       "test/e2e/service/readme.slow.test.ts",
       "test/e2e/service/machine-files.slow.test.ts: a lagging replica receives the files",
@@ -134,12 +171,14 @@ export const service = {
     refuses: ["test/e2e/service/alarm.test.ts", "test/e2e/service/user-errors.test.ts"],
   },
   "store: a cluster in a test": {
+    sources: ["src/entries/testing/"],
     works: "test/e2e/testing/test-cluster.test.ts",
     refuses: "test/e2e/testing/test-cluster.test.ts: fails the test in which replicas diverged",
   },
 
   // etcd's API
   "etcd: keys, leases and locks": {
+    sources: ["src/service/server/frontends/", "src/service/store/etcd/"],
     works: [
       "test/e2e/service/etcd/kv.test.ts",
       "test/e2e/service/etcd/coordination.test.ts",
@@ -154,6 +193,7 @@ export const service = {
     ],
   },
   "etcd: watches": {
+    sources: ["src/service/server/frontends/etcd/services/watch/", "src/service/server/frontends/etcd/backend/"],
     works: [
       ...tests(
         "test/e2e/service/etcd/watch.slow.test.ts",
@@ -167,6 +207,7 @@ export const service = {
     refuses: "test/e2e/service/etcd/watch.slow.test.ts: if its start is compacted",
   },
   "etcd: the JSON gateway": {
+    sources: ["src/service/server/frontends/etcd/json/"],
     works: tests(
       "test/e2e/service/etcd/json-gateway.slow.test.ts",
       "answers in etcd's JSON",
@@ -176,6 +217,7 @@ export const service = {
     refuses: "test/e2e/service/etcd/json-gateway.slow.test.ts: refuses",
   },
   "etcd: HTTP/2 and admission": {
+    sources: ["src/service/server/frontends/etcd/http2/", "src/service/server/frontends/admission/"],
     works: ["test/http2/node-client.test.ts", "src/service/server/frontends/admission/fair-queue.test.ts"],
     refuses: [
       "src/service/server/frontends/etcd/http2/limits.test.ts: ends a flood of",
@@ -187,10 +229,12 @@ export const service = {
     ],
   },
   "etcd: what grpc-go tolerates": {
+    sources: ["src/service/server/frontends/etcd/grpc/", "src/service/server/frontends/etcd/http2/"],
     works: "test/e2e/service/etcd/tolerance.test.ts: runs a unary call once",
     refuses: "test/e2e/service/etcd/tolerance.test.ts: refuses the preflight request",
   },
   "etcd: moving in": {
+    sources: ["src/cli/commands/operate/etcd-flags/", "src/cli/commands/operate/snapshot/from-etcd/"],
     works: [
       "test/e2e/cli/etcd-flags.test.ts",
       "test/e2e/etcd/from-etcd.test.ts",
@@ -201,6 +245,7 @@ export const service = {
 
   // Access
   "access control": {
+    sources: ["src/service/store/auth/", "src/service/server/requests/"],
     works: [
       "test/e2e/access/access.slow.test.ts: serves a client with a password",
       ...tests("test/e2e/access/table.slow.test.ts", "has a row for each method", "a sample of the table"),
@@ -221,10 +266,12 @@ export const service = {
     ),
   },
   "quorate auth": {
+    sources: ["src/cli/commands/operate/auth/"],
     works: ["test/e2e/access/command.slow.test.ts", ...transcript("auth")],
     refuses: "test/e2e/access/undoing-commands.slow.test.ts",
   },
   "TLS and quorate certs": {
+    sources: ["src/service/host/tls/", "src/cli/commands/operate/certs"],
     works: [
       "test/e2e/cli/options.slow.test.ts: quorate certs",
       "test/e2e/service/renew-certificates.test.ts",
@@ -240,6 +287,14 @@ export const service = {
 
   // Operating a cluster
   "quorate up, serve and status": {
+    sources: [
+      "src/cli/commands/operate/up",
+      "src/cli/commands/operate/serve",
+      "src/cli/commands/operate/sta",
+      "src/cli/commands/operate/replica-",
+      "src/cli/commands/operate/ask-replica",
+      "src/service/server/",
+    ],
     works: [
       "test/e2e/service/readme.slow.test.ts",
       "test/e2e/processes/up-etcd.slow.test.ts",
@@ -252,14 +307,17 @@ export const service = {
     refuses: ["test/e2e/cli/start-refusals.test.ts", "test/e2e/cli/cluster.test.ts"],
   },
   "quorate setup and the runbook": {
+    sources: ["src/cli/commands/operate/setup/", "docs/store/operations.md", "deploy/"],
     works: ["test/e2e/cli/setup.slow.test.ts", "test/deploy/runbook.slow.test.ts"],
     refuses: "test/e2e/cli/setup.slow.test.ts: before it writes anything",
   },
   "the log of a replica": {
+    sources: ["src/service/server/log/"],
     works: "test/e2e/service/log.slow.test.ts",
     refuses: "src/service/server/log/replica-log.test.ts: a client's text can't begin a line",
   },
   "quorate member": {
+    sources: ["src/cli/commands/operate/member/", "src/service/server/replica/member-"],
     works: [
       "test/e2e/service/member-replace.slow.test.ts: a replacement at the old addresses",
       "test/e2e/processes/members.slow.test.ts",
@@ -274,6 +332,7 @@ export const service = {
     ],
   },
   "founding and quorate recover": {
+    sources: ["src/service/host/founding/", "src/cli/commands/operate/recover"],
     works: [
       "test/e2e/service/founding.test.ts",
       "test/e2e/service/restore.slow.test.ts: recover ends a lock",
@@ -285,10 +344,12 @@ export const service = {
     ],
   },
   "PBFT clusters": {
+    sources: ["src/service/*/pbft/"],
     works: ["test/e2e/service/pbft-adapter.test.ts", "test/e2e/processes/pbft.slow.test.ts"],
     refuses: "test/e2e/processes/pbft.slow.test.ts: with a Byzantine primary",
   },
   "metrics and probes": {
+    sources: ["src/service/server/admin/"],
     works: [
       "test/e2e/service/store-metrics.test.ts",
       "test/e2e/service/etcd/probes.test.ts",
@@ -303,6 +364,7 @@ export const service = {
 
   // Disks and backups
   "the write-ahead log": {
+    sources: ["src/service/host/"],
     works: [
       "src/service/host/wal/write-ahead-log.test.ts",
       "test/e2e/hosts/killed-host.slow.test.ts: recovers every acknowledged value",
@@ -310,6 +372,7 @@ export const service = {
     refuses: "src/service/host/wal/write-ahead-log.test.ts: refuses to start without a segment",
   },
   "full disks": {
+    sources: ["src/service/host/files/", "src/service/replication/replica/space"],
     works: [
       "test/e2e/service/disk-space.test.ts",
       "test/e2e/service/full-disks.slow.test.ts: a follower that is full alone",
@@ -317,6 +380,12 @@ export const service = {
     refuses: "test/e2e/service/full-disks.slow.test.ts: with both followers full",
   },
   "repair and quorate directory": {
+    sources: [
+      "src/service/host/repair/",
+      "src/service/server/replica/repair",
+      "src/cli/commands/operate/*directory.ts",
+      "src/cli/commands/operate/log-dump",
+    ],
     works: [
       "test/e2e/damage/operator.slow.test.ts: show damage, and then its repair",
       "test/e2e/damage/findings.slow.test.ts: a quiet replica replaces a damaged entry",
@@ -336,10 +405,12 @@ export const service = {
     ),
   },
   "scheduled backups": {
+    sources: ["src/cli/commands/operate/snapshot/"],
     works: "test/e2e/service/scheduled-backups.slow.test.ts",
     refuses: "test/e2e/service/scheduled-backups.slow.test.ts: but no other file",
   },
   "a kill, or a power loss": {
+    sources: ["src/service/host/repair/"],
     works: [
       "test/e2e/damage/kill.slow.test.ts: two replicas of three elect a leader",
       "test/programs/store/kills.slow.test.ts: if only processes were killed",
@@ -347,6 +418,11 @@ export const service = {
     refuses: "test/e2e/damage/kill.slow.test.ts: an unreadable last write makes the vote doubtful",
   },
   "quorate snapshot": {
+    sources: [
+      "src/cli/commands/operate/snapshot/",
+      "src/service/client/backup/",
+      "src/service/server/replica/restored-",
+    ],
     works: [
       ...tests(
         "test/e2e/service/snapshot.slow.test.ts",
@@ -364,6 +440,7 @@ export const service = {
     ),
   },
   "quorate kv export and import": {
+    sources: ["src/service/client/backup/", "src/cli/commands/store/kv/*port"],
     works: [
       "test/e2e/service/restore-revision.test.ts",
       "test/e2e/service/restore.slow.test.ts: kv import ends locks and watches",
@@ -374,6 +451,7 @@ export const service = {
     refuses: "test/e2e/service/backup.test.ts: a backup is refused on opening",
   },
   "quorate mark-restored": {
+    sources: ["src/*/mark-restored"],
     works: ["test/e2e/service/restore.slow.test.ts: each restore with mark-restored", ...transcript("mark-restored")],
     refuses: "test/e2e/service/restore.slow.test.ts: mark-restored refuses a directory",
   },

@@ -4,10 +4,12 @@ import { tests } from "./tests.mjs";
 export const studio = {
   // The course in a browser
   "studio: every lesson": {
+    sources: ["src/studio/lesson/", "src/tools/lesson-engine/draw/"],
     works: "test/web/lessons.test.ts: shows each step of",
     refuses: "test/web/lessons.test.ts: the wrong link",
   },
   "studio: questions and pictures": {
+    sources: ["src/studio/lesson/"],
     works: [
       ...tests("test/web/lessons.test.ts", "a step is saved as an SVG", "a presentation has larger type"),
       "test/web/step-motion.test.ts: a step plays to its still picture",
@@ -15,14 +17,17 @@ export const studio = {
     refuses: "test/web/lessons.test.ts: a question stops the arrow key",
   },
   "studio: sentences and the student's moves": {
+    sources: ["src/studio/lesson/"],
     works: "test/web/step-motion.test.ts: a sentence appears with its event",
     refuses: "test/web/step-motion.test.ts: Diagram: a wrong move gets an answer",
   },
   "studio: a lecturer's lesson": {
+    sources: ["src/studio/course/own-lessons"],
     works: "test/web/lessons.test.ts: 1440 pixels gives a lecturer's lesson a playground",
     refuses: "test/e2e/cli/studio.slow.test.ts: quorate studio --lessons refuses",
   },
   "studio: playgrounds": {
+    sources: ["src/studio/playground/"],
     works: tests(
       "test/web/playgrounds.test.ts",
       "the mouse alone wins a goal",
@@ -39,22 +44,27 @@ export const studio = {
     ),
   },
   "studio: practice": {
+    sources: ["src/studio/lesson/practice-view", "src/studio/lesson/points-view"],
     works: "test/web/practice.test.ts: a linearization point is dragged",
     refuses: "test/web/practice.test.ts: a wrong stamp gets its reason",
   },
   "studio: the editor of an exercise": {
+    sources: ["src/studio/exercise/workspace/"],
     works: "test/web/exercise-editor.test.ts: completes with a docstring",
     refuses: "test/web/exercise-editor.test.ts: gets the line of a syntax error",
   },
   "studio: the compiler of hand-ins": {
+    sources: ["src/studio/exercise/workspace/worker/", "src/studio/exercise/sandbox/"],
     works: "test/exercises/in-the-page.slow.test.ts: gives the command line's run for raft/figure-2.ts",
     refuses: "test/exercises/in-the-page.slow.test.ts: refuses, like the command line",
   },
   "studio: a student's saved files": {
+    sources: ["src/studio/exercise/workspace/"],
     works: tests("test/web/exercise-editor.test.ts", "the work survives a reload", "files are added, opened"),
     refuses: "test/web/exercise-editor.test.ts: a binary file and a full storage",
   },
   "studio: progress, search and glossary": {
+    sources: ["src/studio/course/"],
     works: tests(
       "test/web/course.test.ts",
       "the main button continues",
@@ -64,6 +74,7 @@ export const studio = {
     refuses: tests("test/web/course.test.ts", "damaged progress", "a link to the glossary"),
   },
   "studio: grading an exercise": {
+    sources: ["src/studio/exercise/"],
     works: tests(
       "test/web/exercises.test.ts",
       "a typed solution gets 100 points",
@@ -73,16 +84,19 @@ export const studio = {
     refuses: tests("test/web/exercises.test.ts", "an endless loop fails", "a syntax error", "code in the sandbox"),
   },
   "studio: a teacher's exercise": {
+    sources: ["src/cli/commands/learn/studio/exercise-files"],
     works: "test/web/exercises.test.ts: a teacher's exercise is listed",
     refuses: "test/web/exercises.test.ts: refuses a teacher's file that imports one",
   },
 
   // The lab in a browser
   "studio: the engine": {
+    sources: ["src/studio/engine/", "src/studio/diagram/"],
     works: ["src/studio/engine/engine.test.ts", "src/studio/engine/picture-of-run.slow.test.ts"],
     refuses: "src/studio/engine/examples.slow.test.ts: a timed example",
   },
   "studio: the lab and its runs": {
+    sources: ["src/studio/page/", "src/studio/diagram/", "src/studio/*.css", "src/studio/index.html"],
     works: [
       "test/web/lab.test.ts: the lab finds what the command finds",
       ...tests(
@@ -95,28 +109,34 @@ export const studio = {
     refuses: tests("test/web/studio.test.ts", "a known bug's run can be explained", "a cell in the table of models"),
   },
   "studio: the story and examples": {
+    sources: ["src/studio/page/story"],
     works: "test/web/studio.test.ts: keys walk through it",
     refuses: "test/web/studio.test.ts: the story shows a stale read and its fix (motion: reduce)",
   },
   "studio: users' files": {
+    sources: ["src/studio/page/*-file.ts", "src/cli/commands/learn/studio/served-file"],
     works: "test/web/studio-files.test.ts: the printed studio command opens a violation",
     refuses: tests("test/web/studio-files.test.ts", "cannot use the network", "damaged links and files"),
   },
   "studio: branches and selection": {
+    sources: ["src/studio/page/run-"],
     works: "src/studio/page/run-store.test.ts",
     refuses: "src/studio/page/run-store.test.ts: stays there if a run fails",
   },
   "quorate studio": {
+    sources: ["src/cli/commands/learn/studio/"],
     works: "test/e2e/cli/studio.slow.test.ts: the page that its arguments name",
     refuses: tests("test/e2e/cli/studio.slow.test.ts", "only to GET requests", "a file that is no trace"),
   },
   "quorate studio --out": {
+    sources: ["src/cli/commands/learn/studio/*site"],
     works: tests("test/e2e/cli/studio.slow.test.ts", "creates the directory", "replaces an earlier version"),
     refuses: "test/e2e/cli/studio.slow.test.ts: writes nothing if it would overwrite",
   },
 
   // The site
   "the site": {
+    sources: ["scripts/site/", "scripts/build/site.mjs"],
     works: tests(
       "test/web/site.test.ts",
       "the front page leads to the manual",

@@ -4,6 +4,7 @@ import { tests } from "./tests.mjs";
 export const tools = {
   // Simulator
   "simulator: searches and shrinking": {
+    sources: ["src/tools/simulator/", "src/model/"],
     works: ["src/tools/simulator/campaign/campaign.test.ts", "src/course/lab/catalog/bugs.slow.test.ts"],
     refuses: [
       "src/tools/simulator/campaign/campaign.test.ts: finds a reordering",
@@ -12,10 +13,12 @@ export const tools = {
     ],
   },
   "simulator: what happened in the runs": {
+    sources: ["src/tools/simulator/occurrences/", "src/tools/reports/audit/"],
     works: "src/tools/reports/audit/slips.test.ts: the first ten lines reveal",
     refuses: "src/tools/reports/audit/slips.test.ts: whose name is nearly right",
   },
   "simulator: faults and traitors": {
+    sources: ["src/tools/simulator/faults/", "src/tools/simulator/network/"],
     works: [
       "src/tools/simulator/faults/fault-injector.test.ts",
       "src/tools/simulator/faults/traitors/traitors.test.ts",
@@ -23,22 +26,35 @@ export const tools = {
     refuses: "src/course/lab/lies-outside-claims.slow.test.ts",
   },
   "simulator: harsh runs": {
+    sources: ["src/tools/simulator/harsh/"],
     works: "src/tools/simulator/harsh/harsh-runs.slow.test.ts",
     refuses: "src/tools/simulator/harsh/harsh-runs.slow.test.ts: which plain runs miss",
   },
   "simulator: faults per round": {
+    sources: ["src/tools/simulator/faults/rounds/"],
     works: "src/tools/simulator/faults/rounds/rounds.slow.test.ts",
     refuses: "test/attacks/attacks.slow.test.ts: breaks in its known run",
   },
   "simulator: saved steps": {
+    sources: ["src/tools/simulator/replay/", "src/tools/simulator/pinned/"],
     works: ["src/tools/simulator/replay/saved-run.test.ts", "test/e2e/cli/user-file.slow.test.ts: --save-test"],
     refuses: "src/tools/simulator/pinned/pinned-run.test.ts: refuses a step of a process that does not exist",
   },
   "simulator: determinism": {
+    sources: ["src/tools/simulator/engine/", "src/tools/simulator/replay/"],
     works: ["test/released/saved-runs.test.ts", "test/e2e/cli/run.slow.test.ts: gives the same hash for the same seed"],
     refuses: "src/tools/simulator/replay/replay-string.test.ts: is rejected if any one character is wrong",
   },
   "quorate run": {
+    sources: [
+      "src/cli/commands/verify/run",
+      "src/cli/options/",
+      "src/cli/search/",
+      "src/cli/terminal/",
+      "src/cli/workers/",
+      "src/tools/searches/",
+      "src/tools/workers/",
+    ],
     works: tests(
       "test/e2e/cli/run.slow.test.ts",
       "exits with 0 if all properties hold",
@@ -57,6 +73,7 @@ export const tools = {
     ),
   },
   "quorate run --bug and --story": {
+    sources: ["src/cli/commands/verify/list-bugs", "src/tools/reports/examples/"],
     works: tests(
       "test/e2e/cli/bugs.slow.test.ts",
       "shows the changed line as a diff",
@@ -70,6 +87,7 @@ export const tools = {
     ),
   },
   "quorate run FILE": {
+    sources: ["src/tools/user-files/"],
     works: [
       ...tests(
         "test/e2e/cli/user-file.slow.test.ts",
@@ -97,6 +115,7 @@ export const tools = {
     ),
   },
   "quorate run --processes": {
+    sources: ["src/tools/real-processes/"],
     works: tests(
       "test/e2e/cli/processes.slow.test.ts",
       "a protocol for reliable links completes",
@@ -105,6 +124,7 @@ export const tools = {
     refuses: "test/e2e/cli/processes.slow.test.ts: a known bug is caught",
   },
   "quorate run --upgrade-from": {
+    sources: ["src/course/service-scenarios/replication/upgrade/"],
     works: "src/course/service-scenarios/replication/upgrade/upgrade.slow.test.ts: the upgrade check passes",
     refuses: tests(
       "src/course/service-scenarios/replication/upgrade/upgrade.slow.test.ts",
@@ -114,6 +134,7 @@ export const tools = {
     ),
   },
   "quorate replay": {
+    sources: ["src/cli/commands/verify/replay"],
     works: "test/e2e/cli/run.slow.test.ts: quorate replay reproduces",
     refuses: [
       "test/e2e/cli/run.slow.test.ts: quorate replay refuses",
@@ -122,6 +143,7 @@ export const tools = {
     ],
   },
   "quorate matrix": {
+    sources: ["src/cli/commands/verify/matrix/"],
     works: [
       ...tests(
         "test/e2e/cli/lab.slow.test.ts",
@@ -133,6 +155,7 @@ export const tools = {
     refuses: "test/e2e/cli/lab.slow.test.ts: quorate matrix reports cells that it had no time for",
   },
   "quorate mutants": {
+    sources: ["src/cli/commands/verify/mutants/"],
     works: [
       "test/e2e/cli/lab.slow.test.ts: quorate mutants finds a known bug",
       "test/e2e/cli/options.slow.test.ts: quorate mutants",
@@ -140,6 +163,7 @@ export const tools = {
     refuses: "test/e2e/cli/lab.slow.test.ts: quorate mutants exits with 2",
   },
   "quorate merge": {
+    sources: ["src/cli/commands/verify/merge", "src/tools/reports/shards/"],
     works: tests(
       "test/e2e/cli/shards.slow.test.ts",
       "the shards together run each seed once",
@@ -154,24 +178,29 @@ export const tools = {
     ),
   },
   "the text, JSON and JUnit of reports": {
+    sources: ["src/tools/reports/"],
     works: ["src/cli/commands/verify/presentations.slow.test.ts", "test/e2e/cli/transcripts.slow.test.ts"],
     refuses: "test/e2e/cli/transcripts.slow.test.ts: the transcript of check",
   },
   assertHolds: {
+    sources: ["src/entries/testing/assert-holds"],
     works: "test/e2e/testing/assert-holds.test.ts",
     refuses: "test/e2e/testing/assert-holds.test.ts: throws an error with the diagram",
   },
 
   // Explorer
   "explorer: states": {
+    sources: ["src/tools/explorer/"],
     works: ["src/tools/explorer/explore.test.ts", "src/tools/explorer/reference/published-counts.test.ts"],
     refuses: "src/tools/explorer/explore.test.ts: reports an exception in a handler",
   },
   "explorer: the same verdicts as the simulator": {
+    sources: ["src/tools/explorer/faults/", "src/tools/explorer/steps/"],
     works: "src/tools/explorer/agrees-with-runs.slow.test.ts: random runs keep",
     refuses: "src/tools/explorer/agrees-with-runs.slow.test.ts: confirms each counterexample",
   },
   "explorer: symmetry and reduction": {
+    sources: ["src/tools/explorer/reductions/"],
     works: [
       "src/tools/explorer/reductions/symmetry.test.ts",
       "src/tools/explorer/reductions/reduction.slow.test.ts: two-phase commit: leaves less than a quarter",
@@ -179,10 +208,12 @@ export const tools = {
     refuses: "src/tools/explorer/reductions/reduction.slow.test.ts: finds a bug in two-phase commit",
   },
   "explorer: liveness": {
+    sources: ["src/tools/explorer/liveness/"],
     works: "src/tools/explorer/liveness/liveness.test.ts",
     refuses: "src/tools/explorer/liveness/liveness.test.ts: can livelock in lockstep",
   },
   "explorer: goals": {
+    sources: ["src/tools/explorer/search/"],
     works: "src/tools/explorer/reach.slow.test.ts: finds a Paxos run",
     refuses: tests(
       "src/tools/explorer/reach.slow.test.ts",
@@ -191,6 +222,7 @@ export const tools = {
     ),
   },
   "explorer: the FLP adversary": {
+    sources: ["src/tools/explorer/valency/"],
     works: [
       "src/tools/explorer/valency/valency.test.ts",
       "test/e2e/cli/adversary.slow.test.ts: run against Paxos replays",
@@ -198,6 +230,7 @@ export const tools = {
     refuses: "src/tools/explorer/valency/valency.test.ts: a schedule is rejected if a process decides",
   },
   "quorate explore": {
+    sources: ["src/cli/commands/verify/explore/"],
     works: [
       ...tests(
         "test/e2e/cli/explore.slow.test.ts",
@@ -216,12 +249,14 @@ export const tools = {
     ],
   },
   "stacks: renumbered": {
+    sources: ["src/model/runtime/"],
     works: "src/model/runtime/group.test.ts: translates",
     refuses: "src/model/runtime/group.test.ts: refuses processes outside its group",
   },
 
   // Checkers
   "checkers: properties of runs": {
+    sources: ["src/tools/checkers/"],
     works: ["src/tools/checkers/properties/verdict.test.ts", "src/tools/checkers/properties/availability.test.ts"],
     refuses: [
       "src/tools/checkers/properties/invariant.test.ts: a violated invariant quotes its text",
@@ -232,6 +267,7 @@ export const tools = {
     ],
   },
   "checkers: linearizability": {
+    sources: ["src/tools/checkers/linearizability/", "src/tools/checkers/models/"],
     works: [
       "src/tools/checkers/linearizability/linearizability.test.ts",
       ...tests(
@@ -247,6 +283,7 @@ export const tools = {
     ],
   },
   "checkers: weaker consistency": {
+    sources: ["src/tools/checkers/consistency/"],
     works: [
       "src/tools/checkers/consistency/consistency-table.test.ts",
       "src/tools/checkers/consistency/pram-consistency.test.ts",
@@ -258,10 +295,12 @@ export const tools = {
     ],
   },
   "checkers: sets and counters": {
+    sources: ["src/tools/checkers/consistency/"],
     works: "src/tools/checkers/consistency/intervals.test.ts",
     refuses: "src/tools/checkers/consistency/final-reads.slow.test.ts",
   },
   "checkers: logs and queues": {
+    sources: ["src/tools/checkers/recorded/log-", "src/tools/checkers/consistency/queue"],
     works: [
       "src/tools/checkers/recorded/log-consumers.test.ts",
       "src/tools/checkers/consistency/queue-delivery.test.ts",
@@ -269,6 +308,7 @@ export const tools = {
     refuses: "src/tools/checkers/recorded/log-oracle.slow.test.ts",
   },
   "checkers: transactions": {
+    sources: ["src/tools/checkers/transactions/"],
     works: [
       "src/tools/checkers/transactions/consistency-models.test.ts",
       "src/tools/checkers/transactions/register-differential.slow.test.ts: checkRegisters agrees with brute force",
@@ -276,10 +316,12 @@ export const tools = {
     refuses: "src/tools/checkers/transactions/anomalies.test.ts",
   },
   "checkers: watches, leases and locks": {
+    sources: ["src/tools/checkers/coordination/"],
     works: "src/tools/checkers/coordination/check-coordination.test.ts",
     refuses: "test/e2e/cli/check-coordination.test.ts: checking lock records in UTF-16",
   },
   "checkers: formats": {
+    sources: ["src/tools/checkers/formats/"],
     works: [
       "src/tools/checkers/formats/formats.test.ts",
       "src/cli/commands/verify/check/read-table.test.ts",
@@ -291,18 +333,22 @@ export const tools = {
     ],
   },
   "quorate replay --inspect": {
+    sources: ["src/cli/commands/verify/replay"],
     works: "test/e2e/cli/inspect.slow.test.ts: stops once at each breakpoint",
     refuses: "test/e2e/cli/inspect.slow.test.ts: refuses a port that is in use",
   },
   "counterexamples of histories": {
+    sources: ["src/tools/checkers/recorded/"],
     works: "src/tools/checkers/recorded/evidence.test.ts",
     refuses: "src/cli/commands/verify/check/counterexamples.slow.test.ts",
   },
   "quorate check": {
+    sources: ["src/cli/commands/verify/check/"],
     works: ["test/e2e/cli/check.test.ts", "test/e2e/cli/options.slow.test.ts: quorate check"],
     refuses: "test/e2e/cli/check.test.ts: reports invalid input in one sentence",
   },
   "quorate maelstrom": {
+    sources: ["src/cli/commands/verify/maelstrom/", "src/tools/maelstrom/"],
     works: [
       ...tests("test/e2e/maelstrom/workloads.slow.test.ts", "a correct node passes", "a killed node starts again"),
       "test/e2e/maelstrom/bad-programs.slow.test.ts: --test-count",
@@ -315,10 +361,12 @@ export const tools = {
 
   // Traces
   "traces: files and diagrams": {
+    sources: ["src/tools/trace/"],
     works: ["src/tools/trace/file/trace-file.test.ts", "src/tools/trace/text/diagram.test.ts"],
     refuses: "src/tools/trace/file/trace-file.test.ts: the error for malformed file",
   },
   "quorate export": {
+    sources: ["src/cli/commands/verify/export", "src/tools/trace/export/"],
     works: [
       "test/e2e/cli/lab.slow.test.ts: quorate export writes",
       "src/tools/trace/export/export-mermaid.slow.test.ts",

@@ -22,8 +22,7 @@ export const testFolder = (): string => {
   return folder;
 };
 
-/** An empty environment. Node would add the variable with which `npm run test:sources` records calls. */
-const env = { NODE_V8_COVERAGE: undefined };
+const env = {};
 
 const onNode = (file: string) =>
   new Promise((resolve) => {

@@ -1,67 +1,21 @@
-import { spawnSync } from "node:child_process";
-import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
-import { generated } from "../../scripts/build/parts.mjs";
+import { generated, parts } from "../../scripts/build/parts.mjs";
 import { writeFiles } from "../support/project.ts";
 import { scratchClone } from "./scratch-clone.ts";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
-const list = (...paths: string[]) =>
-  spawnSync(process.execPath, ["scripts/quick.mjs", "--list", ...paths], {
-    cwd: root,
-    encoding: "utf8",
-    env: { ...process.env, INIT_CWD: root },
-  });
 
 const testOf = (module: string, name: string) =>
   `import { expect, it } from "vitest";\nimport { ${name} } from "${module}";\nit("exists", () => expect(${name}).toBeDefined());\n`;
 
-describe("npm run quick", () => {
-  it.each([
-    ["src/course/textbook/links", /^src\/course\/textbook\/links\/conformance\.test\.ts$/],
-    ["src/service/consensus/raft/commitment.ts", /^src\/.*(raft|replication)/],
-    ["src/service/client/coordination", /^test\/e2e\/service\/coordination/],
-    ["src/cli/commands/store/compact.ts", /^test\/e2e\/service\/coordination-commands/],
-    ["src/programs/node/timers.ts", /^test\/programs\//],
-    ["test/determinism/print-hashes.mjs", /^test\/determinism\/determinism/],
-    ["src/entries/testing/assert-holds.ts", /^test\/e2e\/testing\/assert-holds/],
-  ])("for %s selects %s, and not the whole suite", (path, test) => {
-    const tests = list(path).stdout.trim().split("\n");
-    expect(tests).toContainEqual(expect.stringMatching(test));
-    expect(tests.length).toBeLessThan(15);
-  });
-
-  it("selects no test of the explorer for the simulator of programs", () => {
-    expect(list("src/programs/node").stdout).not.toContain("explorer");
-  });
-
-  it("selects for two paths the tests of both", () => {
-    const [one, other] = ["src/tools/checkers/formats/formats.test.ts", "src/service/store/kv/command-shape.ts"];
-    const testsOf = (...paths: string[]) =>
-      list(...paths)
-        .stdout.trim()
-        .split("\n");
-    expect(testsOf(one, other)).toEqual([...testsOf(one), ...testsOf(other)].sort());
-  });
-
-  it("fails for a file that no test runs", () => {
-    expect(list("src/studio/page/use-window-event.ts")).toMatchObject({
-      status: 1,
-      stderr: expect.stringContaining("no test is known to run"),
-    });
-  });
-
-  it("refuses a path that does not exist", () => {
-    expect(list("src/nowhere")).toMatchObject({ status: 64, stderr: expect.stringContaining("src/nowhere") });
-  });
-});
-
 describe("npm run quick in a fresh clone", () => {
   const clone = scratchClone();
-  // Otherwise, whichever test runs first would have a further stage.
+  // With the compiler's output of this clone, the first test need not check all sources.
   beforeAll(() => {
+    cpSync(join(root, ".cache", "types"), join(clone.folder, ".cache", "types"), { recursive: true });
     for (const file of generated) cpSync(join(root, file), join(clone.folder, file));
   });
   afterEach(clone.reset);
@@ -70,6 +24,7 @@ describe("npm run quick in a fresh clone", () => {
   const quick = (...args: string[]) => clone.run("scripts/quick.mjs", ...args);
   const stagesOf = (stdout: string) => stdout.match(/^[✔✘] [a-z]+( tests)?/gm);
   const commitment = "src/service/consensus/raft/commitment.ts";
+  const oneTest = "src/course/lab/syllabus/glossary.test.ts";
   function change(file: string, before: string, after: string): void {
     const text = readFileSync(join(clone.folder, file), "utf8");
     expect(text).toContain(before);
@@ -79,7 +34,11 @@ describe("npm run quick in a fresh clone", () => {
 
   it("generates the sources that are missing, and needs no build", () => {
     rmSync(join(clone.folder, "src/course/lab/syllabus/glossary.json"), { force: true });
-    expect(stagesOf(quick(commitment).stdout)).toEqual(["✔ lint", "✔ generate", "✔ types", "✔ pure tests"]);
+    expect(stagesOf(quick(oneTest).stdout)).toEqual(["✔ lint", "✔ generate", "✔ types", "✔ pure tests"]);
+  });
+
+  it("refuses a path that does not exist", () => {
+    expect(quick("src/nowhere")).toMatchObject({ status: 64, output: expect.stringContaining("src/nowhere") });
   });
 
   it("says so if nothing has changed", () => {
@@ -89,7 +48,7 @@ describe("npm run quick in a fresh clone", () => {
   it("checks a changed line of pure code without a build, and says what it left out", () => {
     changeCommitment("s.commitIndex = Math.max(index, 0);");
     const { status, stdout } = quick();
-    expect(stagesOf(stdout)).toEqual(["✔ lint", "✔ types", "✔ pure tests"]);
+    expect(stagesOf(stdout)).toEqual(["✔ lint", "✔ generate", "✔ types", "✔ pure tests"]);
     expect(stdout).toMatch(/Left out:.*the build/s);
     expect(status).toBe(0);
   });
@@ -114,7 +73,7 @@ describe("npm run quick in a fresh clone", () => {
 
   it("catches a type error that a deleted file causes", () => {
     rmSync(join(clone.folder, commitment));
-    expect(quick()).toMatchObject({ status: 1, output: expect.stringContaining("TS2307") });
+    expect(quick()).toMatchObject({ status: 1, output: expect.stringContaining("commitment.ts") });
   });
 
   it("catches a type error in an untracked test", () => {
@@ -122,33 +81,31 @@ describe("npm run quick in a fresh clone", () => {
     expect(quick()).toMatchObject({ status: 1, output: expect.stringMatching(/new\.test\.ts.*TS2322/) });
   });
 
-  it("fails for a new file that tests only load", () => {
-    writeFiles(clone.folder, { "src/service/consensus/raft/unused.ts": "export const unused = (): number => 1;\n" });
-    change(commitment, "import { lastLogIndex }", 'import "./unused.ts";\nimport { lastLogIndex }');
-    expect(quick("--list")).toMatchObject({ status: 1, output: expect.stringContaining("no test is known to run") });
-  });
-
-  it("names the further tests of pure code, which --all selects", () => {
-    writeFiles(clone.folder, {
-      "src/model/one.ts": "export const one = 1;\n",
-      "src/model/one.test.ts": testOf("./one.ts", "one"),
-      "src/tools/checkers/far.test.ts": testOf("../../model/one.ts", "one"),
+  it("fails for a new file that belongs to no feature", () => {
+    writeFiles(clone.folder, { "src/service/new/one.ts": "export const one = 1;\n" });
+    expect(quick("--list")).toMatchObject({
+      status: 1,
+      output: expect.stringContaining("no feature has src/service/new"),
     });
-    expect(quick("src/model/one.ts").stdout).toContain("(add --all):\n    src/tools/checkers/far.test.ts\n");
-    expect(quick("src/model/one.ts", "--all", "--list").stdout).toBe(
-      "src/model/one.test.ts\nsrc/tools/checkers/far.test.ts\n",
-    );
   });
 
-  it("builds for a test that loads the build, after the pure tests", () => {
+  it("builds for a test that is not pure, and a command then rebuilds only the code", () => {
     writeFiles(clone.folder, {
-      "src/service/host/built.ts":
-        'export const built: string = new URL("../../../dist/code-version", import.meta.url).href;\n',
+      "src/service/host/built.ts": "export const built = 1;\n",
       "src/service/host/built.test.ts": testOf("./built.ts", "built"),
     });
-    rmSync(join(clone.folder, "dist/code-version"), { force: true });
-    const { stdout } = quick(commitment, "src/service/host/built.ts");
-    expect(stagesOf(stdout)).toEqual(["✔ lint", "✔ types", "✔ pure tests", "✔ build", "✔ other tests"]);
-    expect(existsSync(join(clone.folder, "dist/code-version"))).toBe(true);
+    expect(stagesOf(quick("src/service/host/built.test.ts").stdout)).toEqual([
+      "✔ lint",
+      "✔ build",
+      "✔ types",
+      "✔ other tests",
+    ]);
+    expect(existsSync(join(clone.folder, "dist/commonjs"))).toBe(true);
+
+    const builtAtMs = (part: string) => statSync(join(clone.folder, ".cache", "built", part)).mtimeMs;
+    const before = new Map(Object.keys(parts).map((part) => [part, builtAtMs(part)]));
+    change("src/course/textbook/election/election.scenario.ts", "the highest live id wins", "an edited title");
+    expect(clone.run("bin/quorate.mjs", "lab", "election/bully").stdout).toContain("an edited title");
+    expect(Object.keys(parts).filter((part) => builtAtMs(part) !== before.get(part))).toEqual(["generated", "code"]);
   });
 });
