@@ -1,4 +1,5 @@
 // The tests that most exercises of the course have.
+import type { AnyBound } from "../../model/index.ts";
 import type { Setup } from "../../tools/simulator/index.ts";
 import type { ExerciseTest } from "./exercise.setup.ts";
 
@@ -14,6 +15,21 @@ export const inLevels = <Role extends string>(
   levels.flatMap((level, at) =>
     level.map((test) => ({ ...test, needs: levels[at - 1]?.map(({ name }) => name) ?? [] })),
   );
+
+/** Builds a test's setup. `change` is what one test does differently. */
+type SetupOf<Role extends string, Change> = (
+  stacks: { readonly [R in Role]: AnyBound },
+  test: ExerciseTest,
+  change: Change,
+) => Setup;
+
+/** Makes the tests of a stage whose change must precede the last step of the usual setup, such as stretching its times. */
+export const changedTestsOf =
+  <Role extends string, Change>(setupOf: SetupOf<Role, Change>, stage: ExerciseTest["stage"]) =>
+  (name: string, text: string, size: Size, change: Change): ExerciseTest<Role> => {
+    const test = { name, text, stage, ...size };
+    return { ...test, setup: (_usual, stacks) => setupOf(stacks, test, change) };
+  };
 
 /** The processes take turns, and a message is much faster than a turn. */
 const inTurns = (usual: Setup, turnMs: number): Setup => ({

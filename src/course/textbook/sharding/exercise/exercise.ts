@@ -9,6 +9,7 @@ import { type Exercise, type ExerciseTest, onlyPlannedFaults, type Variant } fro
 import { defineExercise } from "../../exercise-definition.setup.ts";
 import {
   allFaultsTest,
+  changedTestsOf,
   inLevels,
   lossTest,
   partitionsTest,
@@ -73,7 +74,7 @@ const smallest = 5;
 const setupOf = (stacks: Stacks, test: Pick<ExerciseTest, "stage" | "processes">, change?: Change): Setup => {
   const cluster = clusterOf(test.processes);
   const processes = processesOf(stacks, cluster);
-  const scale = timeScaleOf(processesOf(stacks, clusterOf(smallest)));
+  const scale = timeScaleOf(stacks, processesOf(stacks, clusterOf(smallest)));
   const setup: Setup = {
     processes,
     workload: cluster.groups.length > 1 ? usualWorkload(cluster) : workloadOf(cluster.clients, spread, 8, 1),
@@ -95,18 +96,12 @@ const setupOf = (stacks: Stacks, test: Pick<ExerciseTest, "stage" | "processes">
   return stretched(setup, Math.max(1, scale));
 };
 
-const testOf =
-  (stage: ExerciseTest["stage"]) =>
-  (name: string, text: string, size: Size, change: Change): ExerciseTest<Role> => {
-    const test = { name, text, stage, ...size };
-    return { ...test, setup: (_usual, stacks) => setupOf(stacks, test, change) };
-  };
-
-const calmTest = testOf("no-faults");
+const calmTest = changedTestsOf<Role, Change>(setupOf, "no-faults");
+const changedTest = changedTestsOf<Role, Change>(setupOf, "faults");
 
 /** A test whose only faults are those of its schedule. */
 const plannedTest = (name: string, text: string, size: Size, schedule: Schedule): ExerciseTest<Role> =>
-  testOf("faults")(name, text, size, (cluster, processes) => ({
+  changedTest(name, text, size, (cluster, processes) => ({
     ...onlyPlannedFaults,
     swarm: (draw) => {
       const { stopsAtMs, ...variant } = schedule(cluster, draw);

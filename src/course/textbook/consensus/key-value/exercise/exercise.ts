@@ -4,13 +4,13 @@ import { type Exercise, type ExerciseTest, onlyPlannedFaults, type Variant } fro
 import { defineExercise } from "../../../exercise-definition.setup.ts";
 import {
   allFaultsTest,
+  changedTestsOf,
   concurrentTest,
   inLevels,
   lossTest,
   partitionsTest,
   processesTest,
   restartsTest,
-  type Size,
   sizeTest,
 } from "../../../exercise-tests.setup.ts";
 import { stretched } from "../../../exercise-timing.setup.ts";
@@ -50,12 +50,10 @@ const variantOf = (draw: Draw): Variant => ({
   dials: draw.chance("late copies", 0.5) ? { duplication: 0.3, copyDelayMsMax: 1_000 } : {},
 });
 
-/** `change` is in the task's times. */
-const setupOf = (
-  stacks: Stacks,
-  test: Pick<ExerciseTest, "stage" | "processes">,
-  change?: (cast: Cast, scale: number) => Partial<Setup>,
-): Setup => {
+/** Changes the usual setup of a test. It is in the task's times. */
+type Change = (cast: Cast, scale: number) => Partial<Setup>;
+
+const setupOf = (stacks: Stacks, test: Pick<ExerciseTest, "stage" | "processes">, change?: Change): Setup => {
   const cast = castOf(test.processes);
   const { servers, clients } = cast;
   const [server, client] = [stacks.server, stacks.client].map((one) => among(servers, one as Bound<Port>));
@@ -63,7 +61,7 @@ const setupOf = (
     ...servers.map((node) => ({ name: `s${node}`, stack: server! })),
     ...clients.map((node) => ({ name: `c${node}`, stack: client! })),
   ];
-  const scale = test.stage === "processes" ? 1 : timeScaleOf(processes);
+  const scale = test.stage === "processes" ? 1 : timeScaleOf(stacks, processes);
   const setup: Setup = {
     processes,
     workload: variedWorkloadOf(clients, 8, 10),
@@ -84,34 +82,23 @@ const setupOf = (
   return stretched(setup, Math.max(1, scale));
 };
 
-const changedTest = (
-  name: string,
-  text: string,
-  size: Size,
-  change: (cast: Cast) => Partial<Setup>,
-): ExerciseTest<Role> => {
-  const test = { name, text, stage: "faults", ...size } as const;
-  return { ...test, setup: (_usual, stacks) => setupOf(stacks, test, change) };
-};
+const calmTest = changedTestsOf<Role, Change>(setupOf, "no-faults");
+const changedTest = changedTestsOf<Role, Change>(setupOf, "faults");
 
 /**
  * A first counterexample must come at once, but shrinking simulates Raft's heartbeats whenever a call waits. So these runs
  * have no pauses, and a short liveness timeout for a hand-in that answers without Raft, as the starting file does.
  */
-const basicCalls: ExerciseTest<Role> = {
-  name: "basic",
-  text: "Two clients make three calls each, without faults.",
-  stage: "no-faults",
-  points: 10,
-  processes: 5,
-  runs: 20,
-  setup: (_usual, stacks) =>
-    setupOf(stacks, basicCalls, ({ clients }, scale) => ({
-      workload: workloadOf(clients, mixed, 3, 1),
-      windowMs: 1,
-      patienceMs: Math.ceil(3_000 * Math.min(1, scale)),
-    })),
-};
+const basicCalls = calmTest(
+  "basic",
+  "Two clients make three calls each, without faults.",
+  { points: 10, processes: 5, runs: 20 },
+  ({ clients }, scale) => ({
+    workload: workloadOf(clients, mixed, 3, 1),
+    windowMs: 1,
+    patienceMs: Math.ceil(3_000 * Math.min(1, scale)),
+  }),
+);
 
 /** Leaves only the faults of a schedule. */
 const planned =

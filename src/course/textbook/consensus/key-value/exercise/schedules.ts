@@ -37,42 +37,44 @@ const afterPauses = (pausesMs: readonly number[], script: Script): Script => ({
   calls: script.calls.map((call, at) => ({ ...call, afterMs: pausesMs[at] ?? call.afterMs! })),
 });
 
-const cutOffLeader: Schedule = ({ servers, clients: [reader, ...writers] }, draw) => {
-  const server = draw.pick("server", servers);
-  const others = [...servers.filter((other) => other !== server), ...writers];
-  return {
-    plan: [partition([server, reader!], others, 1_200, 3_200)],
-    workload: (own) => [scriptOf(own, reader!, gets, 14, 500), ...workloadOf(writers, appends, 8, 700)(own)],
-    windowMs: 3_200,
-  };
-};
+/** One server, and the clients on each side of the partition that cuts it off. */
+interface Split {
+  readonly server: NodeId;
+  readonly reader: NodeId;
+  readonly writers: readonly NodeId[];
+  readonly cut: (at: number, until: number) => Fault;
+}
+
+const cutOffLeader = ({ reader, writers, cut }: Split): Variant => ({
+  plan: [cut(1_200, 3_200)],
+  workload: (own) => [scriptOf(own, reader, gets, 14, 500), ...workloadOf(writers, appends, 8, 700)(own)],
+  windowMs: 3_200,
+});
 
 /**
  * The server pauses amid a burst of calls, and the confirmations of its followers wait for it. So it commits a command long
  * after it was deposed, and the reader's next calls come right then.
  */
-const pausedLeader: Schedule = ({ servers, clients: [reader, ...writers] }, draw) => {
-  const server = draw.pick("server", servers);
-  const others = [...servers.filter((other) => other !== server), ...writers];
+const pausedLeader = ({ server, reader, writers, cut }: Split, draw: Draw): Variant => {
   const burstAt = 1_000;
   const pauseAt = burstAt + draw.between("pause", 10, 50);
-  const inBurst = (script: Script): Script => ({
-    ...script,
-    calls: script.calls.map((call, at) => ({ ...call, afterMs: at === 0 ? burstAt : 1 })),
-  });
+  const inBurst = (script: Script): Script => afterPauses([burstAt, ...script.calls.map(() => 1)], script);
   return {
-    plan: [
-      { kind: "pause", node: server, at: pauseAt, until: pauseAt + 1_000 },
-      partition([server, reader!], others, pauseAt + 25, pauseAt + 1_300),
-    ],
-    workload: (own) => [scriptOf(own, reader!, gets, 10, 1), ...workloadOf(writers, appends, 6, 1)(own)].map(inBurst),
+    plan: [{ kind: "pause", node: server, at: pauseAt, until: pauseAt + 1_000 }, cut(pauseAt + 25, pauseAt + 1_300)],
+    workload: (own) => [scriptOf(own, reader, gets, 10, 1), ...workloadOf(writers, appends, 6, 1)(own)].map(inBurst),
     windowMs: pauseAt + 1_300,
   };
 };
 
 /** One client only reads, and is cut off together with a server. The other clients write meanwhile. */
-export const deposedLeader: Schedule = (cast, draw) =>
-  (draw.chance("pause", 0.6) ? pausedLeader : cutOffLeader)(cast, draw);
+export const deposedLeader: Schedule = ({ servers, clients: [reader, ...writers] }, draw) => {
+  const pauses = draw.chance("pause", 0.6);
+  const server = draw.pick("server", servers);
+  const others = [...servers.filter((other) => other !== server), ...writers];
+  const cut = (at: number, until: number): Fault => partition([server, reader!], others, at, until);
+  const split = { server, reader: reader!, writers, cut };
+  return pauses ? pausedLeader(split, draw) : cutOffLeader(split);
+};
 
 /** Fifty retries at the suggested interval. */
 export const longCutMs = 10_000;

@@ -18,8 +18,7 @@ const resultTimesOf = (processes: Setup["processes"], seed: number): readonly nu
   return events.filter(({ kind }) => kind === "answer").map(({ at }) => at);
 };
 
-/** How long a hand-in takes, as a multiple of what the task suggests. The last of `processes` must be a client. */
-export const timeScaleOf = (processes: Setup["processes"]): number => {
+const measuredScale = (processes: Setup["processes"]): number => {
   const durationsMs: number[] = [];
   for (const seed of pilotSeeds) {
     const timesMs = resultTimesOf(processes, seed);
@@ -29,4 +28,18 @@ export const timeScaleOf = (processes: Setup["processes"]): number => {
   }
   const medianMs = durationsMs.sort((a, b) => a - b)[durationsMs.length >> 1] ?? suggestedMs;
   return Math.min(scaleMax, medianMs / suggestedMs);
+};
+
+/** By the stacks of a hand-in, and the number of processes. A test with its own setup also builds the usual one. */
+const knownScales = new WeakMap<object, Map<number, number>>();
+
+/**
+ * How long a hand-in takes, as a multiple of what the task suggests. `processes` run its `stacks`, and the last one must be
+ * a client.
+ */
+export const timeScaleOf = (stacks: object, processes: Setup["processes"]): number => {
+  const scales = knownScales.get(stacks) ?? new Map<number, number>();
+  knownScales.set(stacks, scales);
+  if (!scales.has(processes.length)) scales.set(processes.length, measuredScale(processes));
+  return scales.get(processes.length)!;
 };
