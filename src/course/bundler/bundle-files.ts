@@ -1,8 +1,6 @@
 // The command line and the page both compile a hand-in here, so they accept the same files and run the same code.
 import type { BuildFailure, BuildOptions, Message, OnResolveResult, OutputFile, Plugin } from "esbuild";
-import { type HandInFolder, resolveImport, sizeRefusal } from "../lab/exercises/hand-in-imports.ts";
-import { suppliedSpecifiers } from "../lab/exercises/toolkit.ts";
-import type { Exercise } from "../textbook/exercise.setup.ts";
+import { type HandInFolder, type HandInRules, resolveImport, sizeRefusal } from "../lab/exercises/hand-in-imports.ts";
 
 /** What a hand-in consists of. */
 export interface HandInParts {
@@ -32,8 +30,6 @@ interface Refused extends HandInParts {
 /** The function `build` of esbuild, or of its version for browsers. */
 export type Build = (options: BuildOptions & { readonly write: false }) => Promise<{ outputFiles: OutputFile[] }>;
 
-type Rules = Pick<Exercise, "name" | "roles" | "mayImport">;
-
 const namespace = "hand-in";
 const nameIn = (path: string): string => path.replace(`${namespace}:`, "");
 const refusal = (text: string) => ({ errors: [{ text }] });
@@ -46,7 +42,7 @@ const resolveDir = "/quorate/hand-in";
 const computedPath = "it imports a computed path: write the path as a string";
 
 /** A plugin that lets esbuild see only what `resolveImport` allows, and the parts that it has asked for so far. */
-const ownFiles = (folder: HandInFolder, exercise: Rules): { plugin: Plugin; parts: () => HandInParts } => {
+const ownFiles = (folder: HandInFolder, exercise: HandInRules): { plugin: Plugin; parts: () => HandInParts } => {
   const { main } = folder;
   const texts = new Map([[main, folder.textOf(main)!]]);
   const externals = new Set<string>();
@@ -77,7 +73,7 @@ const ownFiles = (folder: HandInFolder, exercise: Rules): { plugin: Plugin; part
   // esbuild resolves imports in parallel, so the order in which it finds them varies.
   const parts = (): HandInParts => ({
     files: new Map([main, ...[...texts.keys()].sort()].map((name) => [name, texts.get(name)!])),
-    supplied: suppliedSpecifiers(exercise).filter((specifier) => externals.has(specifier)),
+    supplied: exercise.mayImport.filter((specifier) => externals.has(specifier)),
   });
   return { plugin: { name: "own-files", setup }, parts };
 };
@@ -102,7 +98,7 @@ const refused = ({ text, location }: Message, parts: HandInParts): Refused => ({
 export const bundleFiles = async (
   build: Build,
   folder: HandInFolder,
-  exercise: Rules,
+  exercise: HandInRules,
   prefix: string,
 ): Promise<Bundled | Refused> => {
   const { plugin, parts } = ownFiles(folder, exercise);

@@ -7,7 +7,8 @@ import { withEsbuild } from "../../tools/user-files/esbuild-service.ts";
 import { handInScript } from "../../tools/workers/hand-in-script.ts";
 import { type Bundled, bundleFiles, type HandInParts } from "../bundler/bundle-files.ts";
 import type { HandInExports } from "../lab/exercises/hand-in.ts";
-import { evaluateHandIn, onlySupplying, type TopLevel } from "../lab/exercises/toolkit.ts";
+import type { HandInFolder } from "../lab/exercises/hand-in-imports.ts";
+import { evaluateHandIn, onlySupplying, suppliedSpecifiers, type TopLevel } from "../lab/exercises/toolkit.ts";
 import type { Exercise } from "../textbook/exercise.setup.ts";
 import { folderOnDisk } from "./folder-on-disk.ts";
 
@@ -22,10 +23,14 @@ export interface CompiledHandIn extends HandInParts {
   readonly locate: (thrown: unknown) => unknown;
 }
 
+const bundleFolder = (folder: HandInFolder, exercise: Exercise, prefix: string) =>
+  withEsbuild(({ build }) =>
+    bundleFiles(build, folder, { ...exercise, mayImport: suppliedSpecifiers(exercise) }, prefix),
+  );
+
 /** `path` is a real path. Throws a usage error if the hand-in does not compile. */
 export const bundleHandIn = async (path: string, exercise: Exercise, prefix: string): Promise<Bundled> => {
-  const folder = folderOnDisk(path);
-  const bundled = await withEsbuild(({ build }) => bundleFiles(build, folder, exercise, prefix));
+  const bundled = await bundleFolder(folderOnDisk(path), exercise, prefix);
   if (bundled.kind === "bundled") return bundled;
   throw usage(bundled.place === undefined ? bundled.reason : `${bundled.reason} (${bundled.place})`);
 };
@@ -35,9 +40,7 @@ export const partsOf = async (path: string, exercise: Exercise): Promise<HandInP
   const folder = folderOnDisk(realpathSync(path));
   // If esbuild does not run, loading the hand-in reports that.
   const alone: HandInParts = { files: new Map([[folder.main, folder.textOf(folder.main)!]]), supplied: [] };
-  const { files, supplied } = await withEsbuild(({ build }) => bundleFiles(build, folder, exercise, "")).catch(
-    () => alone,
-  );
+  const { files, supplied } = await bundleFolder(folder, exercise, "").catch(() => alone);
   return { files, supplied };
 };
 

@@ -3,7 +3,7 @@
 import { handInScenario, stackOf } from "../../course/lab/exercises/hand-in.ts";
 import { findExercise } from "../../course/lab/exercises/index.ts";
 import { exercisesAmong } from "../../course/lab/exercises/own-exercise.ts";
-import { evaluateHandIn, type TopLevel } from "../../course/lab/exercises/toolkit.ts";
+import { evaluateHandIn, onlySupplying, type TopLevel } from "../../course/lab/exercises/toolkit.ts";
 import { withoutVariables } from "../../course/lab/exercises/without-variables.ts";
 import type { Exercise } from "../../course/textbook/exercise.setup.ts";
 import type { AnyScenario } from "../../tools/simulator/index.ts";
@@ -11,6 +11,8 @@ import type { AnyScenario } from "../../tools/simulator/index.ts";
 /** The module into which the server compiles a hand-in. */
 export interface HandInModule {
   readonly $topLevel: TopLevel;
+  /** The specifiers of the exercise's modules that it imports. */
+  readonly $supplied: readonly string[];
   /** The exports of a teacher's file. */
   readonly [name: string]: unknown;
 }
@@ -26,10 +28,12 @@ export const exerciseIn = (exports: { readonly default?: unknown }, name: string
  * The exercise's scenario with the stacks of a hand-in. As in the grader, the hand-in's top-level variables are reset
  * before each event.
  */
-export const scenarioOfHandIn = (name: string, { $topLevel: topLevel, ...exports }: HandInModule): AnyScenario => {
+export const scenarioOfHandIn = (name: string, handIn: HandInModule): AnyScenario => {
+  const { $topLevel: topLevel, $supplied: supplied, ...exports } = handIn;
   const exercise = exerciseIn(exports, name);
+  const imported = onlySupplying(exercise, supplied);
   const stacks = exercise.roles.map(
-    (role) => [role, withoutVariables(() => stackOf(evaluateHandIn(topLevel, exercise), role))] as const,
+    (role) => [role, withoutVariables(() => stackOf(evaluateHandIn(topLevel, imported), role))] as const,
   );
   return handInScenario(exercise, Object.fromEntries(stacks));
 };

@@ -104,13 +104,13 @@ export class ExerciseStore {
     this.isCompiling.value = true;
     this.error.value = "";
     let simulator: Simulator | undefined;
-    const started: SandboxedWorker[] = [];
+    let started: SandboxedWorker | undefined;
     try {
       const version = this.workspace.version.value;
       const compiling = this.workspace.compile();
       const script = await this.#fetchScript();
       // A sandbox takes half a second to start, so the first one starts while the files are compiled.
-      started.push(new SandboxedWorker(script));
+      started = new SandboxedWorker(script);
       const compiled = await compiling;
       if (compiled.kind === "refused") {
         const { sentence, place } = compiled;
@@ -121,7 +121,11 @@ export class ExerciseStore {
       const { code, sourceLines, files, supplied } = compiled;
       const { name: exercise } = this.exercise;
       const handIn = { exercise, code, supplied, sourceLines };
-      simulator = new Simulator(() => (started.pop() ?? new SandboxedWorker(script)).load(handIn));
+      simulator = new Simulator(() => {
+        const worker = started ?? new SandboxedWorker(script);
+        started = undefined;
+        return worker.load(handIn);
+      });
       const imports = { files: Object.keys(files).filter((name) => name !== `${exercise}.ts`), supplied };
       await work(simulator, { version, files, imports, hint: variableHint(new Map(Object.entries(files))) });
     } catch (thrown) {
@@ -129,7 +133,7 @@ export class ExerciseStore {
       this.error.value = (thrown as Error).message;
     } finally {
       this.isCompiling.value = false;
-      if (simulator === undefined) started.pop()?.terminate();
+      if (simulator === undefined) started?.terminate();
     }
   }
 }

@@ -1,6 +1,15 @@
 // The rule for the imports of a hand-in. The compilers of the command line and of the page both apply it.
-import { declaredExercise, type Exercise } from "../../textbook/exercise.setup.ts";
-import { importRule, suppliedSpecifiers } from "./toolkit.ts";
+import { declaredExercise } from "../../textbook/exercise.setup.ts";
+import { importRule } from "./toolkit.ts";
+
+/** As much of an exercise as the compiler needs. */
+export interface HandInRules {
+  readonly name: string;
+  /** The names of the stacks that a hand-in exports. */
+  readonly roles: readonly string[];
+  /** The specifiers that a hand-in may import, besides "quorate" and the student's files. */
+  readonly mayImport: readonly string[];
+}
 
 /** The files that a hand-in can reach. A file's name is its path from the hand-in's folder, with `/` as separator. */
 export interface HandInFolder {
@@ -32,10 +41,11 @@ export const sizeRefusal = (texts: readonly string[]): string | undefined => {
 /** Undefined if the path leaves the folder. */
 const pathFrom = (importer: string, specifier: string): string | undefined => {
   const parts = importer.split("/").slice(0, -1);
-  for (const part of specifier.split("/"))
-    if (part === "..") {
-      if (parts.pop() === undefined) return undefined;
-    } else if (part !== "." && part !== "") parts.push(part);
+  for (const part of specifier.split("/")) {
+    if (part === ".." && parts.length === 0) return undefined;
+    if (part === "..") parts.pop();
+    else if (part !== "." && part !== "") parts.push(part);
+  }
   return parts.join("/");
 };
 
@@ -48,11 +58,11 @@ export const resolveImport = (
   specifier: string,
   importer: string,
   { main, textOf }: HandInFolder,
-  exercise: Pick<Exercise, "name" | "mayImport">,
+  exercise: HandInRules,
 ): ResolvedImport => {
   const refused = (why: string): ResolvedImport => ({ kind: "refused", reason: `it imports "${specifier}", ${why}` });
-  if (specifier === "quorate" || suppliedSpecifiers(exercise).includes(specifier)) return { kind: "external" };
-  if (!/^\.\.?\//.test(specifier)) return refused(`but ${importRule(exercise)}`);
+  if (specifier === "quorate" || exercise.mayImport.includes(specifier)) return { kind: "external" };
+  if (!/^\.\.?\//.test(specifier)) return refused(`but ${importRule(exercise.mayImport)}`);
   const path = pathFrom(importer, specifier);
   if (path === undefined) return refused(`which is outside the folder of ${main}: move that file into the folder`);
   for (const name of candidatesFor(path)) {

@@ -30,8 +30,8 @@ export const onlySupplying = ({ mayImport }: Supplies, imported: readonly string
   mayImport: Object.fromEntries(imported.map((name) => [name, mayImport![name]!])),
 });
 
-export const importRule = (exercise: Supplies): string => {
-  const supplied = suppliedSpecifiers(exercise).map((specifier) => `"${specifier}", `);
+export const importRule = (mayImport: readonly string[]): string => {
+  const supplied = mayImport.map((specifier) => `"${specifier}", `);
   return `a hand-in imports only its own files, ${supplied.join("")}and types and ${toolNames.join(", ")} from "quorate"`;
 };
 
@@ -65,7 +65,7 @@ const moduleWith = (exports: readonly (readonly [string, object])[], specifier: 
 type Require = (specifier: unknown) => object;
 
 const newRequire = (exercise: Supplies): Require => {
-  const rule = importRule(exercise);
+  const rule = importRule(suppliedSpecifiers(exercise));
   const modules = new Map<unknown, object>([["quorate", moduleWith(tools, "quorate", rule)]]);
   for (const [specifier, stacks] of Object.entries(exercise.mayImport ?? {})) {
     const handles = Object.entries(stacks).map(([name, supplied]) => [name, handleOf(supplied)] as const);

@@ -51,13 +51,13 @@ export class ClosedScope {
 
   constructor(language: Language) {
     this.#globals = Object.keys(language).filter((name) => !name.includes("."));
+    this.#hidden = [...new Set(hostNames(this.#globals))];
     this.#builtIns = builtInsOf(globalThis, this.#globals);
     for (const [name, builtIn] of this.#builtIns)
       for (const key of Object.getOwnPropertyNames(builtIn))
         if (language[name]?.includes(key) === false && typeof valueAt(builtIn, key) === "function")
           Reflect.deleteProperty(builtIn, key);
     this.#valuesAtStart = this.#values();
-    this.#hidden = [...new Set(hostNames(this.#globals))];
   }
 
   /** The command line freezes the language's objects. Here the simulator shares them, and freezing would slow it down. */

@@ -14,7 +14,7 @@ export type Entry = { readonly file: string } & (
   | { readonly kind: "refused"; readonly refusal: Result }
 );
 
-const exerciseLine = '`export const exercise = "NAME";`';
+const exerciseLine = (name = "NAME"): string => `\`export const exercise = "${name}";\``;
 const folderEntriesMax = 10_000;
 const namesShownMax = 4;
 const handInsComparedMax = 32;
@@ -40,7 +40,7 @@ const entryOfFile = (file: string, source: string, wanted: Exercise | undefined)
   if (archiveName.test(source)) return undecided(file, `${source} is an archive: unpack it, and name its folder`);
   if (stats.size > handInBytesMax) return refused(file, "it is larger than 1 MB");
   const name = declaredExercise(handInText(source));
-  if (name === undefined) return refused(file, `it lacks the line ${exerciseLine} of its starting file`);
+  if (name === undefined) return refused(file, `it lacks the line ${exerciseLine()} of its starting file`);
   if (wanted !== undefined && name !== wanted.name)
     return refused(file, `it solves ${findExercise(name)?.name ?? quoteBack(name)}, not ${wanted.name}`);
   const exercise = wanted ?? findExercise(name);
@@ -97,11 +97,7 @@ const entryOfFolder = async (folder: string, wanted: Exercise | undefined): Prom
     .filter((entry): entry is HandIn => entry.kind === "hand-in" && !definesExercise.test(handInText(entry.source)));
   const archive = sources.find((source) => archiveName.test(source));
   if (found.length === 0 && archive !== undefined) return entryOfFile(folder, archive, wanted);
-  if (found.length === 0)
-    return refused(
-      folder,
-      `no file in this folder has the line ${exerciseLine.replace("NAME", wanted?.name ?? "NAME")}`,
-    );
+  if (found.length === 0) return refused(folder, `no file in this folder has the line ${exerciseLine(wanted?.name)}`);
   const outermost = await outermostOf(found);
   if (outermost !== undefined) return outermost;
   const names = found.slice(0, namesShownMax).map(({ source }) => relative(folder, source));

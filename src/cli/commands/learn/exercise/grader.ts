@@ -11,6 +11,7 @@ const report = (value: object) => new Promise((resolve) => process.stdout.write(
 
 const grading = JSON.parse(process.argv[2]!) as Grading;
 const exercise = (await exerciseOf(grading.file, grading.exercise))!;
+// Only the bundler knows which files a hand-in imports. The grade lists them even if its worker never gets to load it.
 const parts = await partsOf(grading.file, exercise);
 const imports: Imports = { files: [...parts.files.keys()].slice(1), supplied: parts.supplied };
 if (imports.files.length + imports.supplied.length > 0) await report(imports);

@@ -104,7 +104,7 @@ const chapterPattern = /`(docs\/learn\/[a-z-]+\.md)`/;
 const pageOf = (path: string): string => readFileSync(new URL(path, manifestUrl), "utf8");
 
 /** The part of the manual that a student needs for a first protocol. */
-const guide = (): string =>
+const readGuide = (): string =>
   /^## Ports and messages$.*?(?=^## The stack$)/ms.exec(pageOf("docs/verify/writing-a-protocol.md"))![0];
 
 const textsOf = (exercise: Exercise, isOwn: boolean): { task: string; chapter?: string } => {
@@ -118,14 +118,14 @@ const textsOf = (exercise: Exercise, isOwn: boolean): { task: string; chapter?: 
 };
 
 /** The type `ShownExercise` of the page. JSON leaves out the functions of the tests. */
-const shown = (exercise: Exercise, isOwn: boolean, known: readonly Titled[]): object => {
+const shown = (exercise: Exercise, isOwn: boolean, known: readonly Titled[], guide: string): object => {
   const { name, title, starter, roles, tests } = exercise;
   const lesson = known.find(({ id }) => id === exercise.lesson);
   return {
     ...{ name, title, isOwn, starter, roles, tests },
     lesson: lesson && { id: lesson.id, title: lesson.title },
     ...textsOf(exercise, isOwn),
-    guide: guide(),
+    guide,
     mayImport: suppliedSpecifiers(exercise),
     script: scriptPathOf(isOwn ? name : undefined),
   };
@@ -138,9 +138,10 @@ export const exerciseFiles = (
 ): ReadonlyMap<string, () => Promise<string>> => {
   const all = (): readonly object[] => {
     const known = [...lessons, ...ownLessons];
-    const byName = new Map(exercises.map((one) => [one.name, () => shown(one, false, known)]));
-    for (const { exercise } of own) byName.set(exercise.name, () => shown(exercise, true, known));
-    return [...byName.values()].map((show) => show());
+    const guide = readGuide();
+    const owned = own.map(({ exercise }) => exercise);
+    const byName = new Map([...exercises, ...owned].map((one) => [one.name, one]));
+    return [...byName.values()].map((one) => shown(one, owned.includes(one), known, guide));
   };
   return new Map([
     ["studio/exercises.json", async () => JSON.stringify(all())],

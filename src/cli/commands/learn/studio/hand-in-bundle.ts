@@ -15,7 +15,7 @@ export const handInBundle = async (file: string, exercise: Exercise, given = "")
   const bundled = await bundleHandIn(path, exercise, "export const $topLevel =");
   const teachers = isModulePath(given) ? await buildBundle(given) : { code: "", inputs: [] };
   return {
-    code: `${bundled.code};\n${teachers.code}`,
+    code: `${bundled.code}; export const $supplied = ${JSON.stringify(bundled.supplied)};\n${teachers.code}`,
     map: JSON.parse(bundled.map) as Bundle["map"],
     hash: await hashOfHandIn(path, bundled, given),
     inputs: [...[...bundled.files.keys()].map((name) => join(dirname(path), name)), ...teachers.inputs],

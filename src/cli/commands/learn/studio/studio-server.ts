@@ -31,7 +31,7 @@ const pagePolicy =
 const workerPolicy = "default-src 'none'; script-src 'self'; worker-src 'none'";
 
 /** The compiler of the exercises is WebAssembly. It runs no code of the user's. */
-const compilerPolicy = workerPolicy.replace("'self'", "'self' 'wasm-unsafe-eval'");
+const compilerPolicy = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; worker-src 'none'";
 
 const headersOf = (
   type: keyof typeof types,

@@ -175,17 +175,24 @@ const writeStudio = async (
   print("Copy that directory to any web server, and open its address.");
 };
 
+/** Without `port`, a free port stands in for the usual one. */
+const listenOn = async (port: number | undefined, files: UserFiles) => {
+  try {
+    return { ...(await startStudio(port ?? studioPort, files)), isFallback: false };
+  } catch (thrown) {
+    if ((thrown as NodeJS.ErrnoException).code !== "EADDRINUSE") throw thrown;
+    if (port !== undefined) throw usage(`port ${port} is in use: name another one with --port.`);
+    return { ...(await startStudio(0, files)), isFallback: true };
+  }
+};
+
 const serveStudio = async ({ hash, ...files }: Start, { port, json }: StudioFlags): Promise<void> => {
-  const { url, server } = await startStudio(port ?? studioPort, files).catch((thrown: NodeJS.ErrnoException) => {
-    if (thrown.code === "EADDRINUSE" && port === undefined) return startStudio(0, files);
-    if (thrown.code === "EADDRINUSE") throw usage(`port ${port} is in use: name another one with --port.`);
-    throw thrown;
-  });
+  const { url, server, isFallback } = await listenOn(port, files);
   using stop = new StopRequest(stopSignals);
   const address = hash === "" ? url : `${url}#${hash}`;
   if (json === true) printJson({ url: address });
   else print(`The studio is at ${address}\nStop it with Ctrl-C.`);
-  if (json !== true && port === undefined && new URL(url).port !== `${studioPort}`)
+  if (json !== true && isFallback)
     print(`Port ${studioPort} is in use. Browsers save progress and files for each port.`);
   await stop.received;
   server.closeAllConnections();

@@ -2,15 +2,7 @@
 import { decode } from "@jridgewell/sourcemap-codec";
 import { type Build, type Bundled, bundleFiles } from "../../../../course/bundler/bundle-files.ts";
 import { declaredExercise } from "../../../../course/textbook/exercise.setup.ts";
-import {
-  type Assignment,
-  type Compiled,
-  type Files,
-  folderOf,
-  handInNames,
-  mainFileOf,
-  rulesOf,
-} from "../assignment.ts";
+import { type Assignment, type Compiled, type Files, folderOf, handInNames, mainFileOf } from "../assignment.ts";
 import { guardLoops } from "./guard-loops.ts";
 
 const sourceLinesOf = ({ code, map, files }: Bundled): readonly (string | null)[] => {
@@ -40,7 +32,7 @@ export const compile = async (build: Build, assignment: Assignment, files: Files
     sentence: `${mainFileOf(assignment)} cannot be loaded: ${reason.replace(/(?<![.?])$/, ".")}`,
     ...(place != null && { place }),
   });
-  const bundled = await bundleFiles(build, folderOf(assignment, files), rulesOf(assignment), "");
+  const bundled = await bundleFiles(build, folderOf(assignment, files), assignment, "");
   if (bundled.kind === "refused") return refused(bundled.reason, bundled.place);
   const reason = downloadRefusal(assignment, files, bundled);
   if (reason !== undefined) return refused(reason);
