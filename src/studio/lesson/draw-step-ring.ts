@@ -14,8 +14,8 @@ import {
   line,
   spacedOut,
 } from "../playground/draw-ring.ts";
-import { drawScenery } from "../playground/draw-scenery.ts";
-import { type Position, pointOn, type Ring, ringOf } from "../playground/lay-out-ring.ts";
+import { backdropOf } from "../playground/draw-scenery.ts";
+import { type Position, pointOn, type Ring } from "../playground/lay-out-ring.ts";
 import { pagePalette as palette } from "./drawing-view.tsx";
 import { arrowsOf, markWidth, type Note, noteSizeOf, notesOf, restShare } from "./ring-notes.ts";
 
@@ -32,8 +32,11 @@ export interface RingScene {
 const heightMin = 280;
 
 export const layOutRing = (figure: Figure, shown: ShownRing, startRow: number, { width, height }: Room): RingScene => {
-  const ring = ringOf(shown.motion[0]!.lanes, figure.scenery, { width, height: Math.max(heightMin, height) });
-  return { figure, shown, ring, background: drawScenery(ring), notes: notesOf(figure, startRow, ring) };
+  const { ring, background } = backdropOf(shown.motion[0]!.lanes, figure.scenery, {
+    width,
+    height: Math.max(heightMin, height),
+  });
+  return { figure, shown, ring, background, notes: notesOf(figure, startRow, ring) };
 };
 
 const covers = ({ fromRow, toRow }: Band | Cut, row: number): boolean =>

@@ -2,15 +2,14 @@
 import { drawCell } from "../../tools/lesson-engine/draw/draw-cells.ts";
 import { drawCharacter } from "../../tools/lesson-engine/draw/draw-character.ts";
 import { drawLabel } from "../../tools/lesson-engine/draw/draw-figure.ts";
-import type { Room } from "../../tools/lesson-engine/draw/grid.ts";
 import { overlapOf } from "../../tools/lesson-engine/draw/place-labels.ts";
 import { type Box, type Drawing, squareAt, text, widthOf } from "../../tools/lesson-engine/draw/shapes.ts";
 import { laneId } from "../../tools/lesson-engine/frame.ts";
 import type { Beat, Clip, LaneState } from "../../tools/lesson-engine/playground/clip.ts";
 import { type Shape, shape } from "../../tools/trace/svg/markup.ts";
 import { pagePalette as palette } from "../lesson/drawing-view.tsx";
-import { areasOf, drawScenery } from "./draw-scenery.ts";
-import { type Position, pointOn, type Ring, ringOf } from "./lay-out-ring.ts";
+import { areasOf, type Backdrop } from "./draw-scenery.ts";
+import { type Position, pointOn, type Ring } from "./lay-out-ring.ts";
 import type { Spot, Traveller } from "./stage-motion.ts";
 
 /** One frame of a stage. */
@@ -300,11 +299,10 @@ const messageLabelsOf = (ring: Ring, frame: StageFrame, travellers: readonly Tra
     return { id, isLost, tone, text: content, box: taken.at(-1)! };
   });
 
-export const drawRing = (frame: StageFrame, room: Room): StageDrawing => {
+export const drawRing = (frame: StageFrame, { ring, background }: Backdrop): StageDrawing => {
   const { clip, beat, nowUs } = frame;
-  const { board, links, timerUsMax, figure } = clip;
+  const { board, links, timerUsMax } = clip;
   const cluster = { names: board.lanes, clients: board.clients, links, lanes: beat.lanes, timerUsMax, nowUs };
-  const ring = ringOf(beat.lanes, figure.scenery, room);
   const { places, radius, size } = ring;
   const travellers = spacedOut(frame.travellers, ring);
   const placeOf = ({ from, to, share }: Traveller): Position => pointOn(ring, from, to, share);
@@ -317,7 +315,7 @@ export const drawRing = (frame: StageFrame, room: Room): StageDrawing => {
   const alive = travellers.filter(({ isLost }) => !isLost);
   const labels = messageLabelsOf(ring, frame, travellers, taken);
   const layers = [
-    drawScenery(ring),
+    background,
     drawLinks(ring, cluster),
     alive.map((one) =>
       line(placeOf(one), pointOn(ring, one.from, one.to, 1), {
@@ -351,5 +349,5 @@ export const drawRing = (frame: StageFrame, room: Room): StageDrawing => {
     ),
     ...alive.map((one) => spotOf(one, placeOf(one))),
   ];
-  return { ...room, shapes: layers.map((layer) => shape("g", {}, ...layer)), spots };
+  return { width: ring.width, height: ring.height, shapes: layers.map((layer) => shape("g", {}, ...layer)), spots };
 };

@@ -2,7 +2,7 @@
 import { type Box, text } from "../../tools/lesson-engine/draw/shapes.ts";
 import { type Shape, shape } from "../../tools/trace/svg/markup.ts";
 import { pagePalette as palette } from "../lesson/drawing-view.tsx";
-import type { Ring } from "./lay-out-ring.ts";
+import { type Ring, ringOf } from "./lay-out-ring.ts";
 
 /** A dashed line with round caps draws a run of dots, so a map is one short path. */
 const drawMap = ({ scenery: { map }, width, height }: Ring): readonly Shape[] => {
@@ -51,7 +51,7 @@ export const areasOf = ({ scenery, places, radius, size, width, height, stripHei
     return { name, frame, label };
   });
 
-export const drawScenery = (ring: Ring): readonly Shape[] => [
+const drawScenery = (ring: Ring): readonly Shape[] => [
   ...drawMap(ring),
   ...areasOf(ring).flatMap(({ name, frame, label }) => [
     shape("rect", {
@@ -69,3 +69,14 @@ export const drawScenery = (ring: Ring): readonly Shape[] => [
     }),
   ]),
 ];
+
+/** The parts of a cluster's picture that stay the same from frame to frame. */
+export interface Backdrop {
+  readonly ring: Ring;
+  readonly background: readonly Shape[];
+}
+
+export const backdropOf = (...layout: Parameters<typeof ringOf>): Backdrop => {
+  const ring = ringOf(...layout);
+  return { ring, background: drawScenery(ring) };
+};

@@ -6,6 +6,7 @@ import { SvgOf, useWidth } from "../lesson/drawing-view.tsx";
 import { prefersStill } from "../page/reduced-motion.ts";
 import { ActionMenu, menuPlaceOf, spotStyle } from "./action-menu.tsx";
 import { drawRing, type StageDrawing } from "./draw-ring.ts";
+import { backdropOf } from "./draw-scenery.ts";
 import { LiveDiagram } from "./live-diagram.ts";
 import type { PlaygroundStore, Subject } from "./playground-store.ts";
 import { StageMotion } from "./stage-motion.ts";
@@ -116,6 +117,11 @@ export const Stage = ({
   const beat = playback.beat.value;
   const nowUs = playback.nowUs.value;
   const subject = selected.value;
+  const room = { width: width / scale, height };
+  const backdrop = useMemo(
+    () => clip && beat && backdropOf(beat.lanes, clip.figure.scenery, { width: room.width, height }),
+    [clip, beat, room.width, height],
+  );
   if (clip === undefined || beat === undefined || width === 0)
     return (
       <div ref={element} class="stage is-loading" style={{ height: `${height}px` }}>
@@ -133,8 +139,7 @@ export const Stage = ({
     isViolated,
     selected: subject?.kind === "message" ? subject.target : undefined,
   };
-  const room = { width: width / scale, height };
-  const drawing = store.view.value === "ring" ? drawRing(frame, room) : diagram.draw(frame, room, motion);
+  const drawing = store.view.value === "ring" ? drawRing(frame, backdrop!) : diagram.draw(frame, room, motion);
   return (
     <div
       ref={element}

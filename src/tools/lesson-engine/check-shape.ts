@@ -7,8 +7,18 @@ export type Shape<Of> = { readonly [Name in keyof KnownOptions<Of>]: string };
 
 const typeOf = (value: unknown): string => (Array.isArray(value) ? "array" : value === null ? "null" : typeof value);
 
+/** A mistake in a lesson, whose message begins with where it is. */
+export class PlacedError extends UsageError {
+  readonly place: string;
+
+  constructor(place: string, sentence: string) {
+    super(`${place}: ${sentence}`);
+    this.place = place;
+  }
+}
+
 export const refuseUnless = (isRight: boolean, place: string, sentence: string): void => {
-  if (!isRight) throw new UsageError(`${place}: ${sentence}`);
+  if (!isRight) throw new PlacedError(place, sentence);
 };
 
 /** A scenario has the field `labels`, so authors expect it in a picture too. */

@@ -42,11 +42,18 @@ const clientMarks = (
 const sketchOf = (snapshot: Snapshot, r: number, w: number, skipped: number): Omit<Sketch, "kind"> => {
   const { names, isUp } = snapshot;
   const xs = names.map((_, at) => 170 + (at - (names.length - 1) / 2) * (names.length > 3 ? 68 : 96));
-  const sets = quorumsView(snapshot, operationsOf(snapshot).slice(skipped))[0]?.sets ?? [];
-  const [write, read] = ["write", "read"].map((kind) => sets.find(({ name }) => name.startsWith(kind)));
+  const operations = operationsOf(snapshot).slice(skipped);
+  const isDone = (kind: string): boolean =>
+    operations.findLast(({ input }) => input.kind === kind)?.returnedAt !== undefined;
+  const setOf = (kind: string): Answerers | undefined => {
+    const ofKind = operations.filter(({ input }) => input.kind === kind);
+    return quorumsView(snapshot, ofKind)[0]?.sets[0];
+  };
+  const write = setOf("write");
+  const read = setOf("read");
   const countOf = (kind: string, size: string, set?: Answerers): string => {
     if (set === undefined) return size;
-    return set.name.endsWith("quorum") ? `${kind} quorum, ${size}` : `${new Set(set.members).size} of ${size}`;
+    return isDone(kind) ? `${kind} quorum, ${size}` : `${new Set(set.members).size} of ${size}`;
   };
   const written = countOf("write", `w = ${w}`, write);
   const asked = countOf("read", `r = ${r}`, read);
@@ -63,7 +70,7 @@ const sketchOf = (snapshot: Snapshot, r: number, w: number, skipped: number): Om
   });
   const overlap =
     shared.length > 0 ? `in both: ${shared.map((node) => names[node]).join(", ")}` : "no replica is in both";
-  const isComplete = [write, read].every((set) => set?.name.endsWith("quorum"));
+  const isComplete = isDone("write") && isDone("read");
   return {
     title: isComplete ? `Two quorums; ${overlap}` : `Who has answered, of n = ${names.length} replicas`,
     words: `The replicas store ${copies.map(({ text }) => text).join(", ")}. Alice: ${written}. Bob: ${asked}.`,

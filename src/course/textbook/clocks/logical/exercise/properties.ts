@@ -88,22 +88,35 @@ const concurrency = ofPairs(
       : undefined,
 );
 
-/** The indications that are due, each with the processes that must be correct for it. */
-interface Due {
-  readonly n: number;
-  readonly due: Map<string, readonly NodeId[]>;
+/** An indication that is due. */
+interface Obligation {
+  readonly node: NodeId;
+  /** What that process must do, such as `stamps "a"`. */
+  readonly action: string;
+  /** The processes that must be correct for it. */
+  readonly needs: readonly NodeId[];
 }
 
-const stampText = (node: NodeId, name: unknown): string => `process ${node} stamps ${describe(name)}`;
-const deliveryText = (node: unknown, from: unknown, name: unknown): string =>
-  `process ${describe(node)} delivers ${describe(name)} from process ${describe(from)}`;
+interface Due {
+  readonly n: number;
+  /** By the text of the indication. */
+  readonly due: Map<string, Obligation>;
+}
+
+const stamping = (name: unknown): string => `stamps ${describe(name)}`;
+const delivering = (from: unknown, name: unknown): string =>
+  `delivers ${describe(name)} from process ${describe(from)}`;
+const actionText = (node: NodeId, action: string): string => `process ${node} ${action}`;
 
 const indicationText = ({ name, node, args }: PropertyEvent): string =>
-  name === "deliver" ? deliveryText(node, args[0], args[1]) : stampText(node, args[0]);
+  actionText(node, name === "deliver" ? delivering(args[0], args[1]) : stamping(args[0]));
 
 const noteRequest = ({ due }: Due, { name, node, args }: PropertyEvent): void => {
-  due.set(stampText(node, args.at(-1)), [node]);
-  if (name === "send") due.set(deliveryText(args[0], node, args[1]), [node, args[0] as NodeId]);
+  const add = (one: Obligation): void => void due.set(actionText(one.node, one.action), one);
+  add({ node, action: stamping(args.at(-1)), needs: [node] });
+  if (name !== "send") return;
+  const to = args[0] as NodeId;
+  add({ node: to, action: delivering(node, args[1]), needs: [node, to] });
 };
 
 const integrity = property<Due>({
@@ -118,7 +131,8 @@ const integrity = property<Due>({
     if (kind !== "indication") return;
     report.premise();
     const text = indicationText(observed);
-    if (!s.due.delete(text)) report.violated(`${text} twice, or without a request`, event);
+    const wasDue = s.due.delete(text);
+    if (!wasDue) report.violated(`${text} twice, or without a request`, event);
     else if (!isVector(args.at(-1), s.n))
       report.violated(`${text} with ${describe(args.at(-1))}, which is not a list of ${s.n} counters`, event);
   },
@@ -137,8 +151,8 @@ const progress = property<Due>({
     noteRequest(s, observed);
   },
   pending({ due }, { correct }) {
-    const missing = [...due].find(([, nodes]) => nodes.every((node) => correct.includes(node)));
-    return missing === undefined ? null : missing[0].replace(/ (?=stamps|delivers)/, " never ");
+    const missing = [...due.values()].find(({ needs }) => needs.every((node) => correct.includes(node)));
+    return missing === undefined ? null : actionText(missing.node, `never ${missing.action}`);
   },
 });
 
