@@ -188,6 +188,26 @@ describe("a leader", () => {
     expect(sent.at(-1)!.message).toEqual({ kind: "DiskSpaceReply", term: 1, hasSpace: false });
   });
 
+  it("sends entries again to a follower that had a full window at the start of its repair, and fell silent at the end", () => {
+    const { node, s, settle, pass, sent } = leaderWith("whole");
+    const propose = (id: number): void => {
+      node.request("propose", id, "command");
+      settle();
+    };
+    pass(1, whole, whole);
+    const progress = s.leading!.progress[1]!;
+    for (let id = 1; id <= 256; id++) propose(id);
+    const caughtUp = { matchIndex: whole.matchIndex + 256 };
+    pass(1, damaged, caughtUp);
+    expect([progress.phase, progress.inflight.length]).toEqual(["snapshot", 256]);
+    pass(7, null, caughtUp);
+    pass(1, caughtUp, caughtUp);
+    sent.length = 0;
+    propose(257);
+    const withEntries = sent.filter(({ message }) => message.kind === "AppendEntries" && message.entries.length > 0);
+    expect(withEntries.map(({ to }) => to)).toEqual([1, 2]);
+  });
+
   it("repairs one follower at a time, also right after a quorum check", () => {
     const { pass, receiversOf } = leaderWith("whole");
     pass(4, damaged, damaged);

@@ -4,14 +4,18 @@ import { configurationOfServer, lastLogIndex } from "./log.ts";
 import type { Progress, RaftIO, RaftState } from "./raft-state.ts";
 import type { LogIndex } from "./replicated-log.ts";
 
+export const clearInflight = (progress: Progress): void => {
+  progress.inflight.length = 0;
+  progress.inflightBytes = 0;
+};
+
 /** Sends one message at a time from now on: messages in flight may be lost. */
 export const probe = (progress: Progress, nextIndex: LogIndex): void => {
   progress.phase = "probe";
   progress.nextIndex = nextIndex;
   progress.awaits = false;
   progress.transfer = null;
-  progress.inflight.length = 0;
-  progress.inflightBytes = 0;
+  clearInflight(progress);
 };
 
 /** The logs match, so entries are sent without waiting for replies. */
@@ -26,8 +30,10 @@ export const replicate = (progress: Progress): void => {
 export const freeInflight = (progress: Progress, index: LogIndex): void => {
   const { inflight } = progress;
   let freed = 0;
-  while (freed < inflight.length && inflight[freed]!.lastIndex <= index)
-    progress.inflightBytes -= inflight[freed++]!.bytes;
+  while (freed < inflight.length && inflight[freed]!.lastIndex <= index) {
+    progress.inflightBytes -= inflight[freed]!.bytes;
+    freed++;
+  }
   // Usually one reply confirms one message.
   if (freed === 1) inflight.shift();
   else if (freed > 1) inflight.splice(0, freed);

@@ -32,7 +32,7 @@ export interface ReceivedFiles {
   refusals?: number;
 }
 
-/** AppendEntries messages in flight to one follower. */
+/** An AppendEntries message in flight: the index of its last entry, and the size of its entries. */
 interface Inflight {
   readonly lastIndex: LogIndex;
   readonly bytes: number;
@@ -64,38 +64,74 @@ export interface Transfer {
   isRepair?: true;
 }
 
-/** A leader's state for another server. */
+/**
+ * What a leader knows of one follower or learner. It lasts for one term, and is never stored. `phase` decides what the
+ * leader sends:
+ *
+ * - `probe`: the leader looks for the last index at which the logs match, with one message of entries at a time. Every
+ *   follower starts here. It returns here after a refusal, a new session, or a transfer that was abandoned.
+ * - `replicate`: the logs match, so the leader sends entries without waiting for replies, as far as `inflight` allows.
+ * - `snapshot`: the follower needs entries that the leader has discarded, or has damaged files. It receives chunks and
+ *   heartbeats, but no entries.
+ */
 export interface Progress {
   readonly node: NodeId;
-  /**
-   * `probe`: one message at a time until the logs are known to match. `replicate`: send without waiting for replies.
-   */
   phase: "probe" | "replicate" | "snapshot";
-  /** While replicating: above `matchIndex`. In the other phases a late reply may raise `matchIndex` beyond it. */
+  /**
+   * The first entry of the next message. It is at least 1, and at most one above the leader's last index.
+   *
+   * - `probe`: a guess, which sending doesn't change. A refusal replaces it.
+   * - `replicate`: the first entry that has not been sent. It is above `matchIndex`.
+   * - `snapshot`: unused, so `matchIndex` may overtake it. If the transfer stalls, probing resumes here.
+   */
   nextIndex: LogIndex;
-  /** The follower has confirmed the log up to here. Decreases only if it has lost entries. */
+  /**
+   * The follower has confirmed in this term that its durable log matches the leader's up to here. Commitment counts this
+   * index in every phase. It starts at 0, and never exceeds the leader's last index. It decreases only if the follower
+   * refuses an index that it had confirmed, which shows lost entries, and then falls to 0.
+   */
   matchIndex: LogIndex;
-  /** While probing: a message is unanswered. */
+  /**
+   * A probe is unanswered, so no further one is sent. Each heartbeat clears this, in case the probe was lost. It is false
+   * in the other phases.
+   */
   awaits: boolean;
-  /** The server has replied since the last quorum check. */
+  /** The follower has replied since the last quorum check. It starts as true, since the follower has had no chance yet. */
   isActive: boolean;
-  /** The next flush sends a message, even if there is nothing new. */
+  /** The next flush sends an AppendEntries message, even if there is nothing new. Any such message clears this. */
   heartbeatDue: boolean;
-  /** The highest commit index that was sent, and the last round. */
+  /** The commit index in the last AppendEntries message. If the leader's is higher, the follower has yet to learn of it. */
   commitSent: LogIndex;
+  /** The round in the last AppendEntries message. If `Leading.round` is higher, the next flush sends one. */
   roundSent: number;
+  /**
+   * The highest round in any reply, also in a refusal. The follower still accepted this leader after that round began,
+   * which is what a linearizable read needs to know. It never decreases.
+   */
   roundAcknowledged: number;
+  /**
+   * The messages with entries that were sent in the phase `replicate`, oldest first. A reply that raises `matchIndex` in
+   * that phase removes those that it confirms. While the list is at `inflightMessagesMax` or `inflightBytesMax`, the
+   * follower receives no further entries. The other phases neither add to the list nor obey it. A snapshot transfer
+   * may leave outdated messages in it, but `replicate` never begins with a full list.
+   */
   readonly inflight: Inflight[];
+  /** The sum of the `bytes` in `inflight`. Only the last message may take it beyond `inflightBytesMax`. */
   inflightBytes: number;
+  /** The snapshot that is being sent. It is set in the phase `snapshot`, and null in the others. */
   transfer: Transfer | null;
   /**
-   * The index of the snapshot with files that was sent to this follower. Set until the follower has caught up with the
-   * log.
+   * The last index of the snapshot with files that was last sent to the follower. While this is set, the leader keeps
+   * more of its log, so that the follower needs no second snapshot. It is deleted once the follower has confirmed the
+   * commit index, or needs only entries that the leader keeps anyway.
    */
   installs?: LogIndex;
-  /** Set if the follower's latest reply said that its files are damaged. It needs a snapshot of at least this index. */
+  /**
+   * Set while the follower's last successful reply says that its files are damaged. The repair needs a snapshot of at
+   * least this index. A transfer ends only when this is deleted, or when it is abandoned.
+   */
   needsSnapshot?: LogIndex;
-  /** Only with `needsSnapshot`: the follower's files are unusable. */
+  /** The follower's damaged files are unusable, so it can't serve as a leader. Ignore it unless `needsSnapshot` is set. */
   lacksFiles?: boolean;
 }
 

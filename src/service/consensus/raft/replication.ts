@@ -5,7 +5,7 @@ import { handOver } from "./leadership-transfer.ts";
 import { configurationOfServer, lastLogIndex, lastPossibleMatch, termAt } from "./log.ts";
 import { continueChange } from "./membership.ts";
 import type { AppendEntriesReply, Entry } from "./messages.ts";
-import { freeInflight, probe, replicate } from "./progress.ts";
+import { clearInflight, freeInflight, probe, replicate } from "./progress.ts";
 import type { Settings } from "./raft-options.ts";
 import type { Leading, Progress, RaftIO, RaftState } from "./raft-state.ts";
 import { confirmReads, openRound, renewLease } from "./read-index.ts";
@@ -255,6 +255,8 @@ const onMatch = (
     if (progress.phase === "snapshot" && index < (progress.transfer?.snapshot.head.lastIncludedIndex ?? 0)) return;
     if (progress.phase === "snapshot" && progress.needsSnapshot !== undefined) return;
     replicate(progress);
+    // A repair may have begun with a full window. No reply would ever free it, since no entries could be sent.
+    if (!hasRoom(progress, settings)) clearInflight(progress);
   } else {
     // Index 0 means that the follower has no room for the entries in flight. The leader has discarded them by now, so
     // it falls back to a snapshot, which may be smaller.

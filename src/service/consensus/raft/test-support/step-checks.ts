@@ -9,7 +9,7 @@ import { configurationOfServer, lastLogIndex } from "../log.ts";
 import type { Entry, RaftMessage } from "../messages.ts";
 import { peerKnows } from "../peer-features.ts";
 import type { Settings } from "../raft-options.ts";
-import type { Leading, RaftIO, RaftState } from "../raft-state.ts";
+import type { Leading, Progress, RaftIO, RaftState } from "../raft-state.ts";
 
 export type Message = RaftMessage<string, string>;
 
@@ -175,6 +175,19 @@ const checkNewConfiguration = ({ s, settings }: Server, before: Before, { progre
   checkCaughtUp(added, index - 1);
 };
 
+/** The invariants that the fields of `Progress` state. */
+const checkProgress = ({ s, io }: Server, leading: Leading, progress: Progress): void => {
+  const { phase, nextIndex, matchIndex, inflight } = progress;
+  ensureEqual(phase === "snapshot", progress.transfer !== null, "a transfer belongs to the phase");
+  ensure(nextIndex >= 1 && nextIndex <= lastLogIndex(io) + 1, "the next index lies within the log, or just behind it");
+  ensure(phase !== "replicate" || nextIndex > matchIndex, "replication continues above the match index");
+  ensure(matchIndex <= lastLogIndex(io), "the match index lies within the log");
+  ensure(phase === "probe" || !progress.awaits, "only a probe is awaited");
+  ensure(progress.commitSent <= s.commitIndex, "only a reached commit index was sent");
+  ensure(progress.roundSent <= leading.round, "only a begun round was sent");
+  ensureEqual(progress.inflightBytes, sumOf(inflight.map(({ bytes }) => bytes)), "the bytes in flight");
+};
+
 const leaderTimers = ["heartbeat", "commit", "quorum", "transfer", "catchUp", "disk"];
 
 /** A server has the timers and the bookkeeping of its role, and nothing is left over. */
@@ -207,8 +220,9 @@ export const checkRole = (server: Server, before: Before): void => {
   const followers = leading.progress.filter((progress) => progress !== null);
   const members = membersOf(configurationOfServer(s)).filter((member) => member !== io.self);
   ensureEqual(followers.map(({ node }) => node).join(), members.join(), "a leader replicates to the members");
-  for (const { node: follower, phase, transfer, inflight, matchIndex } of followers) {
-    ensureEqual(phase === "snapshot", transfer !== null, "a transfer belongs to the phase");
+  for (const progress of followers) {
+    checkProgress(server, leading, progress);
+    const { node: follower, inflight, matchIndex } = progress;
     if (matchIndex > (before.matchIndexes[follower] ?? matchIndex))
       ensure(
         inflight.every(({ lastIndex }) => lastIndex > matchIndex),
