@@ -1,7 +1,8 @@
 import { expect, it } from "vitest";
 import { ClientClosedError, CommandError, OperatorError, QueryError } from "./service-errors.ts";
 
-const [no, maybe] = ["It did not take effect, and will not.", "It is unknown whether it took effect, or still will."];
+const no = "It did not take effect, and will not.";
+const maybe = "It is unknown whether it took effect, or still will.";
 
 it.each([
   [new CommandError("timeout", "maybe", " Detail."), "COMMAND", `no replica responded in time. ${maybe} Detail.`],

@@ -74,7 +74,8 @@ describe("replicas of the key-value store with different quotas", () => {
       [quota.large, 0],
     ] as const) {
       const log = logOf(ofLeader, 20);
-      const [bySmall, byLarge] = [replay(quota.small, log), replay(quota.large, log)];
+      const bySmall = replay(quota.small, log);
+      const byLarge = replay(quota.large, log);
       expect(bySmall).toEqual(byLarge);
       expect(refusals(bySmall)).toBe(refused);
     }

@@ -40,7 +40,8 @@ const limits = { frameBytesMax: 1_000, queueBytesMax: 1_000 };
 
 const connection = () => {
   const wires = [new Wire(), new Wire()] as const;
-  [wires[0].other, wires[1].other] = [wires[1], wires[0]];
+  wires[0].other = wires[1];
+  wires[1].other = wires[0];
   const ends: (Error | null)[][] = [[], []];
   const values: unknown[][] = [[], []];
   const sockets = wires.map(

@@ -208,7 +208,8 @@ const versionText = (replicas: readonly Row[]): string | null => {
 };
 
 const printTable = (cluster: string, leading: ReplicaReport | null, replicas: readonly Row[]): void => {
-  const [leader, learners] = [leading?.member ?? null, leading?.configuration.learners ?? []];
+  const leader = leading?.member ?? null;
+  const learners = leading?.configuration.learners ?? [];
   const { paint, width } = terminalOf();
   const head = ["id", "endpoint", "pid", "role", "term", "applied", "state hash"];
   const rows = replicas.map((row) =>

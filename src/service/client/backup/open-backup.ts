@@ -18,8 +18,9 @@ async function* entriesOf(path: string, file: FileHandle, count: number): AsyncG
   let number = 0;
   for await (const lines of readLines(path, file))
     for (const line of lines) {
+      number++;
       // The header comes before the entries, the checksum after them.
-      if (number++ === 0 || number > count + 1) continue;
+      if (number === 1 || number > count + 1) continue;
       const entry = readEntry(line);
       if (entry === null) throw new BackupError(`${path} has a line that is not a key: ${line.slice(0, 60)}`);
       yield entry;
@@ -40,10 +41,12 @@ const wholeText = async (path: string, file: FileHandle): Promise<string> => {
 /** The checksum covers the lines as they were written, each with a line feed. */
 const verify = async (path: string, file: FileHandle, count: number): Promise<void> => {
   const hash = createHash("sha256");
-  let [last, total] = ["", 0];
+  let last = "";
+  let total = 0;
   for await (const lines of readLines(path, file))
     for (const line of lines) {
-      if (total++ > 0) hash.update(`${last}\n`);
+      if (total > 0) hash.update(`${last}\n`);
+      total++;
       last = line;
     }
   const end = readEnd(last);

@@ -70,7 +70,8 @@ export class CallTable<T> {
 
   /** Doubles the table. Numbers in different slots stay in different slots. */
   #grow(): void {
-    const [numbers, calls] = [this.#numbers, this.#calls];
+    const numbers = this.#numbers;
+    const calls = this.#calls;
     this.#numbers = new Array<number>(2 * calls.length).fill(0);
     this.#calls = new Array<T | undefined>(2 * calls.length).fill(undefined);
     calls.forEach((call, from) => {

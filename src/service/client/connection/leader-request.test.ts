@@ -8,7 +8,8 @@ type Reaction = readonly [answer: "done" | "lost" | { readonly why: string }, ne
 
 /** Sends a request to a cluster that replica 0 leads in term 1. */
 const outcomeOf = async (request: LeaderRequest, features: readonly string[], ...reactions: Reaction[]) => {
-  let [leader, term] = [0, 1];
+  let leader = 0;
+  let term = 1;
   const asked: number[] = [];
   let statuses = 0;
   const cluster: OperatedCluster = {
@@ -19,7 +20,8 @@ const outcomeOf = async (request: LeaderRequest, features: readonly string[], ..
     featuresOf: () => features,
     async ask(member) {
       const [answer, ...next] = reactions[asked.push(member) - 1]!;
-      [leader, term] = next;
+      leader = next[0];
+      term = next[1];
       if (answer === "lost") return answer;
       return answer === "done" ? { kind: "done", id: 0 } : { kind: "failed", id: 0, why: answer.why, leader };
     },

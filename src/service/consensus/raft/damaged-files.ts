@@ -23,7 +23,8 @@ import { beginTransfer } from "./snapshot-sending.ts";
  * unusable and no other server has a copy.
  */
 export const findDamage = (s: RaftState, io: RaftIO, { repairs, isSurvivor }: Settings): void => {
-  const [store, files] = [io.disk.files.value, filesOf(io.disk.snapshot.value)];
+  const store = io.disk.files.value;
+  const files = filesOf(io.disk.snapshot.value);
   if (store === null || files === undefined || repairs === null) return;
   const found = files.heads.flatMap((head) => knownDamage(store, files.folder, head) ?? []);
   const damage = found.find(({ isRepeated }) => isRepeated) ?? found[0];

@@ -11,7 +11,8 @@ it("root gives the replica's files back to the owner of the log, and no other fi
   // Only root can give a file away. For any other user, nothing may change.
   const owner = process.geteuid?.() === 0 ? 4_242 : self;
   for (const name of ["log", "files", "other"]) mkdirSync(join(directory, name));
-  const [own, foreign] = [["log/1.wal", "files/1", "restored.json", "superblock"], ["other/file"]];
+  const own = ["log/1.wal", "files/1", "restored.json", "superblock"];
+  const foreign = ["other/file"];
   for (const name of [...own, ...foreign]) writeFileSync(join(directory, name), "");
   symlinkSync(join(directory, "other"), join(directory, "reserve"), "junction");
   if (owner !== self) lchownSync(join(directory, "log"), owner, owner);

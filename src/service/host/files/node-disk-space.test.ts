@@ -38,7 +38,8 @@ class Volume extends MemoryFiles {
       const growth = end - (await file.size());
       if (growth > 0 && this.bytesIn() + growth > this.capacity) throw Object.assign(new Error(), { code: "ENOSPC" });
     };
-    const [write, reserve] = [file.writeDurably.bind(file), file.reserve.bind(file)];
+    const write = file.writeDurably.bind(file);
+    const reserve = file.reserve.bind(file);
     file.writeDurably = (bytes, offset) => extendTo(offset + bytes.length).then(() => write(bytes, offset));
     file.reserve = (offset, length) => extendTo(offset + length).then(() => reserve(offset, length));
     return file;

@@ -262,7 +262,8 @@ export class NodeDiskSpace implements DiskSpace {
   /** Brings the reserve to its size. @throws DiskFullError. */
   async #adjust(): Promise<void> {
     await this.usage.update();
-    const [reserve, wasLow] = [this.#reserve, this.#isLow];
+    const reserve = this.#reserve;
+    const wasLow = this.#isLow;
     const fileBytes = Math.max(
       this.#baseBytes / 4,
       Math.min(fileBytesMax, 2 ** Math.floor(Math.log2(this.#targetBytes / 16))),

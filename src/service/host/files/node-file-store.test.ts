@@ -47,7 +47,8 @@ it.each([1, 2, 3])(
         model.set(name, [...(model.get(name) ?? []), ...bytes]);
       }
       const content = model.get(name) ?? [];
-      const [offset, length] = [below(content.length + 2), below(80)];
+      const offset = below(content.length + 2);
+      const length = below(80);
       expect([...store.read(name, offset, length)]).toEqual(content.slice(offset, offset + length));
     }
     await synced(store);

@@ -173,7 +173,8 @@ export class NodeFileStore implements FileStore {
     bytes.set(onDisk);
     let start = written;
     for (const part of [...queued, buffered.bytes.subarray(0, buffered.length)]) {
-      const [from, to] = [Math.max(start, offset), Math.min(start + part.length, end)];
+      const from = Math.max(start, offset);
+      const to = Math.min(start + part.length, end);
       if (from < to) bytes.set(part.subarray(from - start, to - start), from - offset);
       start += part.length;
     }

@@ -127,7 +127,8 @@ export class ReserveFiles {
     return this.#queue.run(async () => {
       const small = this.#spares.filter(({ bytes }) => bytes < bytesMin).sort(ascending);
       if (small.length < 2) return false;
-      const [from, to] = [this.#drop(small[0]!), small.at(-1)!];
+      const from = this.#drop(small[0]!);
+      const to = small.at(-1)!;
       const length = to.bytes + from.bytes;
       try {
         this.#files.moveSpace?.(from.path, 0, to.path, length);

@@ -201,7 +201,8 @@ describe("the founding of a cluster", () => {
     const states = ["new", "unrecorded", "silent", "missing"] as const;
     const combinations = (count: number): readonly (typeof states)[number][][] =>
       count === 0 ? [[]] : combinations(count - 1).flatMap((all) => states.map((state) => [...all, state]));
-    let [founded, waited] = [0, 0];
+    let founded = 0;
+    let waited = 0;
     for (const others of [1, 2, 4].flatMap(combinations)) {
       const voters = [0, ...others.map((_, at) => at + 1)];
       const reached = new Map<NodeId, ReachedVoter>();

@@ -53,7 +53,8 @@ export class CopiedFiles implements SmallFiles {
     return this.#queue.run(async () => {
       const damaged: string[] = [];
       for (const name of smallFileNames) {
-        const [path, copy] = [join(this.#directory, name), this.#superblock.copies.get(name)];
+        const path = join(this.#directory, name);
+        const copy = this.#superblock.copies.get(name);
         const bytes = await readOrNull(this.#files, path);
         if (copy !== undefined && (this.#unwritten.has(name) || isDamagedFile(bytes, copy))) {
           if (!this.#unwritten.has(name)) damaged.push(path);

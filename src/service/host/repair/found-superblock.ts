@@ -39,8 +39,11 @@ const isForeign = (identity: Uint8Array | null, { content }: SuperblockRead): bo
 export const findSuperblock = async (files: Files, directory: string): Promise<FoundSuperblock> => {
   const identity = await readOrNull(files, join(directory, "replica.json"));
   const pageCacheId = await pageCacheIdOf(directory);
-  let [synced, content, isExact] = [missing.synced, missing.content, true];
-  const [whole, damaged]: [string[], string[]] = [[], []];
+  let synced = missing.synced;
+  let content = missing.content;
+  let isExact = true;
+  const whole: string[] = [];
+  const damaged: string[] = [];
   for (const path of superblockNames.map((name) => join(directory, name))) {
     const read = await readSuperblockFile(files, path, pageCacheId);
     const own = isForeign(identity, read) ? missing : read;

@@ -101,7 +101,8 @@ export const encodeSuperblock = (synced: SyncedEnd | null, content: Uint8Array):
 };
 
 export const decodeSuperblock = (bytes: Uint8Array, pageCacheId: string | null = null): SuperblockRead => {
-  const [synced, content] = [decodeSynced(bytes), decodeContent(bytes.subarray(contentOffset))];
+  const synced = decodeSynced(bytes);
+  const content = decodeContent(bytes.subarray(contentOffset));
   const isWhole = synced !== null && content !== null && bytes.length % pageBytes === 0;
   const isSealed =
     synced !== null && pageCacheId !== null && viewOf(bytes).getUint32(28, true) === sealOf(bytes, pageCacheId);

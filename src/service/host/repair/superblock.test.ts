@@ -26,7 +26,8 @@ const tearing = (files: MemoryFiles, left: { whole: number }): Files =>
   }) as unknown as Files;
 
 it.each([0, 1, 2, 3])("writes that tear and fail after %i whole ones leave the last durable vote", async (whole) => {
-  const [files, left] = [new MemoryFiles(), { whole: Number.POSITIVE_INFINITY }];
+  const files = new MemoryFiles();
+  const left = { whole: Number.POSITIVE_INFINITY };
   const superblock = await Superblock.open(tearing(files, left), "d", await findSuperblock(files, "d"));
   let durable = 0;
   for (let vote = 1; vote <= 5; vote++) {

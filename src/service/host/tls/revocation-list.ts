@@ -7,7 +7,10 @@ interface Element {
   readonly content: Buffer;
 }
 
-const [integerTag, sequenceTag, utcTimeTag, generalizedTimeTag] = [0x02, 0x30, 0x17, 0x18];
+const integerTag = 0x02;
+const sequenceTag = 0x30;
+const utcTimeTag = 0x17;
+const generalizedTimeTag = 0x18;
 
 const notAList = (): Error => new Error("it is not a certificate revocation list in PEM or DER");
 

@@ -71,7 +71,8 @@ export class RepeatSummary<Event> {
 
   #check(): void {
     for (const [key, topic] of this.#topics) {
-      const isQuiet = ++topic.checksSinceEvent > quietChecks;
+      topic.checksSinceEvent++;
+      const isQuiet = topic.checksSinceEvent > quietChecks;
       if (isQuiet) this.#topics.delete(key);
       if (topic.held !== null) topic.waitedMs += checkMs;
       if (isQuiet || topic.waitedMs >= topic.pauseMs) this.#release(topic);

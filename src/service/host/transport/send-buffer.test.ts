@@ -24,8 +24,10 @@ const send = (buffer: SendBuffer, byte: number): void => {
 
 describe("SendBuffer", () => {
   it("never gives the bytes of a pending write to another message", () => {
-    const [slow, fast] = [new HeldWrites(), new HeldWrites()];
-    const [toSlow, toFast] = [new SendBuffer(slow), new SendBuffer(fast)];
+    const slow = new HeldWrites();
+    const fast = new HeldWrites();
+    const toSlow = new SendBuffer(slow);
+    const toFast = new SendBuffer(fast);
     slow.isBlocked = true;
     const bytes = Array.from({ length: 20 }, (_, at) => at);
     for (const byte of bytes) {

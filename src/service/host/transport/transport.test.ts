@@ -115,8 +115,11 @@ it("a message to a peer that is not connected is reported as a failed send", () 
 describe("introductions", () => {
   /** Member 0 knows only member 1, whose log has member 2. */
   const trio = async (options: MemberOptions, features = featureNames) => {
-    const [behind, other, joined] = [makeTransport(0, { features }), makeTransport(1), makeTransport(2)];
-    const [one, two] = [await other.transport.listen(loopback), await joined.transport.listen(loopback)];
+    const behind = makeTransport(0, { features });
+    const other = makeTransport(1);
+    const joined = makeTransport(2);
+    const one = await other.transport.listen(loopback);
+    const two = await joined.transport.listen(loopback);
     const all = new Map([loopback, one, two].entries());
     joined.transport.setAddresses(all);
     other.transport.setAddresses(all, { [logged]: new Set([2]) });

@@ -109,13 +109,17 @@ export class Compactor {
    * segment, or 0.
    */
   plan(current: number, currentBytes: number, terms: CompactionTerms): number {
-    let [gain, best] = [0, terms.gainBytesMin];
+    let gain = 0;
+    let best = terms.gainBytesMin;
     this.#planned = 0;
     for (const [sequence, bytes] of [...this.#sizes, [current, currentBytes] as const]) {
       const liveBytes = this.#options.live.bytesIn(sequence);
       if (liveBytes > (sequence === current ? terms.nextRoomBytes : terms.roomBytes)) break;
       gain += bytes - liveBytes - terms.cost * liveBytes;
-      if (gain > best) [best, this.#planned] = [gain, sequence];
+      if (gain > best) {
+        best = gain;
+        this.#planned = sequence;
+      }
     }
     return this.#planned;
   }

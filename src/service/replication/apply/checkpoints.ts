@@ -34,7 +34,9 @@ const addChunk = (io: HostIO, settings: Settings, table: FileTable, taking: Outg
 
 /** Emits the next chunk of a checkpoint, now or as soon as the disk allows. */
 export const sliceCheckpoint = (s: Host, io: HostIO, settings: Settings, taking: OutgoingSnapshot<unknown>): void => {
-  const [store, table, checkpoint] = [io.disk.files.value!, s.table!, taking.checkpoint!];
+  const store = io.disk.files.value!;
+  const table = s.table!;
+  const checkpoint = taking.checkpoint!;
   if (checkpoint.last === null && !store.isBacklogged) {
     addChunk(io, settings, table, taking);
     if (checkpoint.last === null) return;

@@ -117,7 +117,8 @@ export const nextChunk = <State>(
   { name, version }: MachineVersion,
 ): { readonly chunk: SnapshotChunk; readonly isLast: boolean } => {
   const { sessions, addresses, timeMs, timeline, urls, checkpoint } = taking;
-  if (taking.number++ === 0)
+  taking.number++;
+  if (taking.number === 1)
     return {
       chunk: {
         kind: "service",

@@ -45,7 +45,8 @@ class Run {
   /** One step of the client and its model. Returns the requests that it sent. */
   step(act: () => unknown, follow: () => void = () => undefined, settles = true): readonly Request[] {
     const { client, model } = this;
-    const [target, timer] = [client.s.target, client.node.timerNamed("tick")];
+    const target = client.s.target;
+    const timer = client.node.timerNamed("tick");
     act();
     const sent = [...this.#sent()];
     follow();
@@ -219,7 +220,8 @@ const drawReplies = (run: Run, draw: Draw, request: Request): Reply[] => {
   if (how === "failure") return refusalOf(request, draw.pick("failure", failures[message.kind]), { leader: null });
   if (how === "answer" || message.kind !== "query") return answerTo(run, request, (call) => drawEnd(draw, call));
   if (how === "held") return [{ kind: "held", ids: message.ids, holdMs }];
-  const [id, index] = [message.ids[0]!, draw.pick("index", [1, 1, 1, 2])];
+  const id = message.ids[0]!;
+  const index = draw.pick("index", [1, 1, 1, 2]);
   return [0, 1, 2].slice(0, draw.between("parts that arrive", 1, 3)).map((number) => ({
     kind: "part",
     id,
@@ -280,7 +282,8 @@ it("whatever servers reply, a client reports true outcomes on time, retries what
   forSeeds(120, (draw) => {
     const run = new Run(draw);
     const { model } = run;
-    const [reachable, forwarders] = [draw.chance("reachable", 0.5), new Set<number>()];
+    const reachable = draw.chance("reachable", 0.5);
+    const forwarders = new Set<number>();
     disturb(run, draw);
     for (const server of servers) if (run.client.connected.has(server)) run.connect(server, false);
     for (const server of [...servers].reverse()) run.connect(server, true);

@@ -92,7 +92,8 @@ describe.each([
   });
 
   it("removes the files that neither its state nor its snapshot needs", () => {
-    let [longest, inspected] = [0, 0];
+    let longest = 0;
+    let inspected = 0;
     for (const seed of fixedAndFreshSeeds(runs / 4)) {
       // For each leftover, the steps that its replica has taken since. The files of a transfer that has ended wait for
       // the leader's next check of its quorum, so the steps before that check don't count.
@@ -102,7 +103,8 @@ describe.each([
         const leftovers = node < 3 ? leftoversOf(machine as NodeMachine) : undefined;
         if (leftovers !== undefined) inspected++;
         for (const name of leftovers ?? []) {
-          const [key, check] = [`${node} ${name}`, nextCheckOf(machine as NodeMachine)];
+          const key = `${node} ${name}`;
+          const check = nextCheckOf(machine as NodeMachine);
           if (!firstChecks.has(key)) firstChecks.set(key, check);
           if (check === undefined || check !== firstChecks.get(key)) ages.set(key, (ages.get(key) ?? 0) + 1);
         }

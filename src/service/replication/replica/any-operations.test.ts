@@ -235,7 +235,8 @@ class Run {
     log.node.indicate("log", "snapshotSaved", this.snapshot);
     ensureEqual(log.s.takingAt, index, "the snapshot in progress");
     log.node.indicate("log", "snapshotSaved", index);
-    [this.snapshot, this.#confirmedAt] = [index, log.committed];
+    this.snapshot = index;
+    this.#confirmedAt = log.committed;
   }
 }
 

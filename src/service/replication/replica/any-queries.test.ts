@@ -251,7 +251,8 @@ it("a client has eight answers in parts at a time, and its further queries wait 
 it("a client's new and open queries alternate, so neither kind starves the other", () => {
   forSeeds(20, (draw) => {
     const run = new Run();
-    const [open, fresh] = [draw.between("open", 1, streamsMax - 1), draw.between("new", 1, 12)];
+    const open = draw.between("open", 1, streamsMax - 1);
+    const fresh = draw.between("new", 1, 12);
     for (let count = 0; count < open; count++)
       run.ask(1, [draw.pick<Query>("query", [read(2), { kind: "watch", key: "a", after: 0 }])]);
     run.keepUp(1, false);

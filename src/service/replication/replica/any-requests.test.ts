@@ -104,7 +104,9 @@ class Run {
 
   request(kind: Forwardable["kind"], direct: number, via: number | null): void {
     const { node, leader, entries, refusal } = this.log;
-    const [key, session, length] = [++this.#last, this.#session, entries.length];
+    const key = ++this.#last;
+    const session = this.#session;
+    const length = entries.length;
     const client = via === null ? direct : 1_000 + key;
     const run = { session, doneBelow: key, first: key, count: 1, commands };
     const message: Forwardable =

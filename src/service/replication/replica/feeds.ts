@@ -60,7 +60,8 @@ export const follow = (
 export const leaveFeed = ({ feeds }: Replica, io: ReplicaIO, client: number, id: number): void => {
   const feed = feeds!.get(client)!;
   feed.behind.delete(id);
-  if (--feed.size === 0) feeds!.delete(client);
+  feed.size--;
+  if (feed.size === 0) feeds!.delete(client);
   if (feeds!.size === 0) io.timers.progress.cancel();
 };
 

@@ -21,7 +21,8 @@ describe("hash reports", () => {
       const reports: HashReports = noReports();
       const differing = [2, 3, 5, 8];
       const found: number[] = [];
-      let [own, peers] = [0, 0];
+      let own = 0;
+      let peers = 0;
       while (own < 9 || peers < 9) {
         const isOwn = peers === 9 || (own < 9 && draw.chance("own", 0.5));
         const differences = isOwn

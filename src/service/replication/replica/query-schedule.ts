@@ -36,7 +36,11 @@ interface Queue<T> {
 const isEmpty = ({ front, back }: Queue<unknown>): boolean => front.length === 0 && back.length === 0;
 
 const dequeue = <T>(queue: Queue<T>): T | undefined => {
-  if (queue.front.length === 0) [queue.front, queue.back] = [queue.back.reverse(), queue.front];
+  if (queue.front.length === 0) {
+    const empty = queue.front;
+    queue.front = queue.back.reverse();
+    queue.back = empty;
+  }
   return queue.front.pop();
 };
 

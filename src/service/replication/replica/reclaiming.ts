@@ -104,7 +104,8 @@ const isWorthwhile = (s: Replica, io: ReplicaIO, settings: Settings, disk: DiskS
 
 const decide = (s: Replica, io: ReplicaIO, settings: Settings, measure: StateMeasure): void => {
   const { unusedBytes, isCleaning, checkpointBytes } = measure;
-  const [space, disk] = [s.space!, diskSpaceOf(io)];
+  const space = s.space!;
+  const disk = diskSpaceOf(io);
   if (space.hurry === "cleaning" && isCleaning) return;
   const shrunkBytes = checkpointBytes === null ? 0 : space.peakBytes - checkpointBytes;
   // Count unused files only if some were released since the last snapshot began. Files that the last snapshot did not
@@ -125,7 +126,8 @@ const decide = (s: Replica, io: ReplicaIO, settings: Settings, measure: StateMea
 
 /** Sizes the reserve, reports the space to the peers, and begins a snapshot if one is worthwhile. */
 export const onMeasured = (s: Replica, io: ReplicaIO, settings: Settings, measure: StateMeasure): void => {
-  const [space, disk] = [s.space!, diskSpaceOf(io)];
+  const space = s.space!;
+  const disk = diskSpaceOf(io);
   const { checkpointBytes, filesBytes } = measure;
   // Keep the estimate during a snapshot, which has the size that the state had when the snapshot began.
   if (s.takingAt === null && checkpointBytes !== null && takesCheckpoints(s, io, settings))
@@ -147,9 +149,12 @@ export const onMeasured = (s: Replica, io: ReplicaIO, settings: Settings, measur
       : Math.max(0, space.hopefulChecks - 1);
   if (space.checks > space.hurryUntil) endHurry(s, io);
   if (s.takingAt === null) decide(s, io, settings, measure);
-  // Abandon a stalled snapshot. It waits for files that can't be written for lack of space, and meanwhile holds on to
-  // files that a compaction could free.
-  else if (disk.isLow && space.hurry === "no" && ++space.idleChecks > checksPerDecision) abandonSnapshot(s, io);
+  else if (disk.isLow && space.hurry === "no") {
+    space.idleChecks++;
+    // Abandon a stalled snapshot. It waits for files that can't be written for lack of space, and meanwhile holds on to
+    // files that a compaction could free.
+    if (space.idleChecks > checksPerDecision) abandonSnapshot(s, io);
+  }
   if (space.checks % checksPerDecision === 0) space.weightBefore = s.weight;
 };
 

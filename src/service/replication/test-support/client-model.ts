@@ -68,7 +68,8 @@ export class ClientModel {
   #onRun(run: CommandRun): void {
     const { session, first, count, doneBelow } = run;
     for (const [at, call] of commandsOf<number>(run)!.entries()) {
-      const [command, place] = [this.commands.get(call), { session, sequence: first + at }];
+      const command = this.commands.get(call);
+      const place = { session, sequence: first + at };
       ensure(command !== undefined, "a command is not sent after its end");
       ensureEqual(place, command!.place ?? place, "the number of a retry");
       ensureEqual(this.#calls.get(`${session}/${first + at}`) ?? call, call, "the command with this number");
@@ -168,8 +169,10 @@ export class ClientModel {
     else if (reply.kind === "part") this.#onPart(from, reply);
     else if ("ids" in reply && reply.kind !== "pushed")
       for (const [at, id] of reply.ids.entries()) this.#onQueryReply(from, reply, id, at);
-    else if (reply.kind === "opened" && this.#token !== 0) [this.#session, this.#token] = [reply.session, 0];
-    else if (reply.kind === "open refused" && reply.token === this.#token && reply.why !== "not leader")
+    else if (reply.kind === "opened" && this.#token !== 0) {
+      this.#session = reply.session;
+      this.#token = 0;
+    } else if (reply.kind === "open refused" && reply.token === this.#token && reply.why !== "not leader")
       for (const command of this.commands.values()) if (command.place === null) command.why = reply.why;
   }
 

@@ -7,7 +7,8 @@ afterEach(() => vi.restoreAllMocks());
 
 it("a thousand requests of one iteration read the clock twice, and their durations include the iteration's work", async () => {
   const clock = vi.spyOn(performance, "now").mockReturnValueOnce(1_000).mockReturnValue(1_150);
-  const [stopwatch, histogram] = [new Stopwatch(), new Histogram()];
+  const stopwatch = new Stopwatch();
+  const histogram = new Histogram();
   for (let count = 0; count < 1_000; count++) stopwatch.stop(stopwatch.start(), histogram);
   await iterationEnd();
   expect(clock).toHaveBeenCalledTimes(2);

@@ -32,7 +32,13 @@ export interface ServiceMetrics extends Partial<EtcdMetrics> {
   readonly spaceLow: number;
 }
 
-const roles: readonly ReplicaStatus["role"][] = ["follower", "pre-candidate", "candidate", "leader"];
+/** The values of the metric `role`. Dashboards depend on them. */
+const roleNumbers: Readonly<Record<ReplicaStatus["role"], number>> = {
+  follower: 0,
+  "pre-candidate": 1,
+  candidate: 2,
+  leader: 3,
+};
 
 const snakeCase = (name: string): string => name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`);
 
@@ -48,7 +54,7 @@ const raftMetrics = ({
   repair,
   watches = 0,
 }: ReplicaStatus) => ({
-  role: roles.indexOf(role),
+  role: roleNumbers[role],
   isLeader: role === "leader" ? 1 : 0,
   term,
   commitIndex: commit,

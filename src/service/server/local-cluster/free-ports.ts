@@ -25,7 +25,8 @@ const reserve = (port: number): Promise<boolean> =>
       resolve(code !== "EADDRINUSE");
     });
     socket.bind({ port, address: host, exclusive: true }, () => {
-      if (reservations.push(socket) > reservationsMax) reservations.shift()!.close();
+      reservations.push(socket);
+      if (reservations.length > reservationsMax) reservations.shift()!.close();
       resolve(true);
     });
   });

@@ -68,7 +68,8 @@ export class ClusterLog {
     const members = membersOf(view.configuration);
     for (const peer of this.#lostAtMs.keys()) if (!members.includes(peer)) this.#lostAtMs.delete(peer);
     if (this.#isRemoved || !members.includes(this.#self)) return;
-    if (++this.#ticks === outageTicks) this.#logUnseen(members);
+    this.#ticks++;
+    if (this.#ticks === outageTicks) this.#logUnseen(members);
     if (view.leader === null) this.#countOutage(view.configuration);
   }
 
@@ -149,7 +150,8 @@ export class ClusterLog {
   #countJoint(configuration: Configuration): void {
     this.#jointTicks = isJoint(configuration) ? this.#jointTicks + 1 : 0;
     if (this.#jointTicks !== outageTicks) return;
-    const [from, to] = [listed("voter", configuration.votersOutgoing), listed("voter", configuration.voters)];
+    const from = listed("voter", configuration.votersOutgoing);
+    const to = listed("voter", configuration.voters);
     const text = `the change from ${from} to ${to} is unfinished: writes need a majority of both`;
     this.#log.note("cluster", "warn", text, "members");
   }

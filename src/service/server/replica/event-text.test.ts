@@ -2,7 +2,10 @@ import { expect, it } from "vitest";
 import { eventLevel, eventText, logText } from "./event-text.ts";
 
 it("each event has its level and its log line, and `eventText` omits those of normal operation", async () => {
-  const [peer, bytes, finding, error] = [2, 300, "FINDING", new Error("CAUSE")];
+  const peer = 2;
+  const bytes = 300;
+  const finding = "FINDING";
+  const error = new Error("CAUSE");
   const events: Parameters<typeof eventText>[0][] = [
     { kind: "session ended", peer, session: 1 },
     { kind: "certificates reloaded" },

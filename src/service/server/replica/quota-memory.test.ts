@@ -1,7 +1,8 @@
 import { expect, it } from "vitest";
 import { quotaWarning } from "./quota-memory.ts";
 
-const [mebibyte, quota] = [2 ** 20, 2 ** 31];
+const mebibyte = 2 ** 20;
+const quota = 2 ** 31;
 const ample = { heapBytes: 1_024 * mebibyte, memoryBytes: 2_048 * mebibyte };
 
 it("the default quota fits into 2 GiB of memory", () => expect(quotaWarning(quota, ample)).toBeNull());

@@ -121,7 +121,8 @@ export class ReplicaServer implements AsyncDisposable {
   /** An incarnation may meet damage before it is ready. `Repairs` limits the attempts. */
   async #startIncarnation(): Promise<void> {
     for (;;) {
-      let [isReady, isDamaged] = [false, false];
+      let isReady = false;
+      let isDamaged = false;
       const onFailure = (error: Error): void => {
         const finding = this.#closing === null ? this.#repairs.repairableIn(error) : null;
         if (finding === null) return this.#fail(error);

@@ -32,7 +32,8 @@ const verifySmallFiles = async (directory: string, superblock: FoundSuperblock, 
   if (superblock.synced === null) verdict.unverified.push("the end of the log: no superblock records it");
   if (superblock.content === null) verdict.unverified.push("the JSON files: no superblock has their copies");
   for (const name of smallFileNames) {
-    const [path, copy] = [join(directory, name), superblock.content?.copies.get(name)];
+    const path = join(directory, name);
+    const copy = superblock.content?.copies.get(name);
     const bytes = await readOrNull(files, path);
     const isNeeded = bytes !== null || name === "replica.json";
     if (copy === undefined ? isNeeded && fieldsIn(bytes) === null : isDamagedFile(bytes, copy))
@@ -77,7 +78,8 @@ const verifyFiles = async (folder: string, image: DiskImage, verdict: DirectoryV
   const saved = filesOf(image.get(raftPath)?.records.get("snapshot") as StoredSnapshot | undefined);
   const ends = new Map<string, number>();
   for (const { file, length, tailSum } of saved?.heads ?? []) {
-    const [name, end] = [fileName(saved!.folder, file), storedLength(length, blockFormat.blockBytes)];
+    const name = fileName(saved!.folder, file);
+    const end = storedLength(length, blockFormat.blockBytes);
     const path = join(folder, name);
     ends.set(name, end);
     await noting(verdict, path, async () => {
@@ -110,7 +112,8 @@ export const verifyDirectory = async (directory: string): Promise<DirectoryVerdi
   const verdict: DirectoryVerdict = { verifiedBytes: 0, damage: [], unverified: [] };
   const superblock = await findSuperblock(files, directory);
   await verifySmallFiles(directory, superblock, verdict);
-  const [log, folder] = [join(directory, "log"), join(directory, "files")];
+  const log = join(directory, "log");
+  const folder = join(directory, "files");
   const image = await noting(verdict, log, () => verifyLog(log, superblock, verdict));
   if (image === null) verdict.unverified.push(`the rest of the log, and ${folder}: the log says what it must hold`);
   else await verifyFiles(folder, image, verdict);

@@ -15,7 +15,8 @@ const loginsOn = (local: string | null, current?: string): Logins => {
 };
 
 it("accepts a password that a lagging replica does not know yet, and calls none wrong without a leader", async () => {
-  const [old, current] = [await hashPassword("old", true), await hashPassword("new", true)];
+  const old = await hashPassword("old", true);
+  const current = await hashPassword("new", true);
   expect(await loginsOn(old, current).check("ann", "new", origin)).toMatchObject({ kind: "accepted" });
   expect(await loginsOn(old).check("ann", "old", origin)).toMatchObject({ kind: "accepted" });
   expect(await loginsOn(old).check("ann", "new", origin)).toEqual({ kind: "unavailable", why: "no leader" });

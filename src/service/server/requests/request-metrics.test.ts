@@ -16,7 +16,8 @@ const countsAfter = async (
   requests: readonly ToReplica<unknown>[],
   responses: readonly ToClient<unknown, unknown>[],
 ) => {
-  const [metrics, pending] = [new RequestMetrics(), new PendingRequests()];
+  const metrics = new RequestMetrics();
+  const pending = new PendingRequests();
   for (const request of requests) metrics.onRequest(pending, request);
   for (const response of responses) metrics.onResponse(pending, response);
   await iterationEnd();

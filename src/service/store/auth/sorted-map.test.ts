@@ -6,7 +6,8 @@ type Numbers = SortedMap<number, number>;
 
 const isBalanced = (map: Numbers): boolean => {
   if (map === null) return true;
-  const [left, right] = [sizeOf(map[2]) + 1, sizeOf(map[3]) + 1];
+  const left = sizeOf(map[2]) + 1;
+  const right = sizeOf(map[3]) + 1;
   return left <= 3 * right && right <= 3 * left && isBalanced(map[2]) && isBalanced(map[3]);
 };
 

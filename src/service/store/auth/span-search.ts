@@ -14,7 +14,8 @@ let lastAt = 0;
 export const spanAround = (spans: Spans, key: Bytes): Span | undefined => {
   const guess = spans[lastAt];
   if (guess !== undefined && liesIn(key, guess)) return guess;
-  let [low, high] = [0, spans.length];
+  let low = 0;
+  let high = spans.length;
   while (low < high) {
     const middle = (low + high) >>> 1;
     if (spans[middle]!.from <= key) low = middle + 1;

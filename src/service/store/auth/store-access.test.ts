@@ -155,7 +155,8 @@ it("copies little for a change of full tables, and charges for large rows", () =
 
 it("is part of the hash and of both kinds of snapshot, and leaves views as they were", () => {
   const store = secured();
-  const [view, before] = [store.view(), store.hash];
+  const view = store.view();
+  const before = store.hash;
   change(store, { kind: "revoke certificate", serial: serialOf("00:ab") });
   const revoked = store.hash;
   change(store, { kind: "keep token", digest: digestOf(1) }, as("a/b", "a"));

@@ -58,9 +58,15 @@ export const writeInteger = (bytes: Uint8Array, at: number, integer: number): vo
   bytes[at + 6] = high >>> 16;
 };
 
-/** The offsets of the fields. They are part of the formats of checkpoints and of the change log. */
-const [createField, modField, versionField, locationField, linkField, anchorField] = [0, 7, 14, 21, 28, 35];
-const [lengthField, hashField] = [42, 46];
+// The offsets of the fields. They are part of the formats of checkpoints and of the change log.
+const createField = 0;
+const modField = 7;
+const versionField = 14;
+const locationField = 21;
+const linkField = 28;
+const anchorField = 35;
+const lengthField = 42;
+const hashField = 46;
 export const cellBytes = 50;
 
 export const createRevisionIn = (bytes: Uint8Array, at: number): number => readInteger(bytes, at + createField);

@@ -38,7 +38,8 @@ const compareKeyAt = ({ packed, size }: Leaf, index: number, key: Bytes): number
 
 /** The index of a key. If it is absent, returns the bitwise complement of the index where it belongs. */
 export const searchLeaf = (leaf: Leaf, key: Bytes): number => {
-  let [low, high] = [0, leaf.size];
+  let low = 0;
+  let high = leaf.size;
   while (low < high) {
     const middle = (low + high) >>> 1;
     const order = compareKeyAt(leaf, middle, key);
@@ -80,8 +81,10 @@ export const insertKey = (leaf: Leaf, index: number, key: Bytes): Uint8Array => 
 /** Removes the keys from one index up to another, in place. Returns the leaf's array. */
 export const removeKeys = (leaf: Leaf, from: number, to: number): Uint8Array => {
   const { packed, size } = leaf;
-  const [used, keys] = [usedBytes(leaf), size * slotBytes];
-  const [first, behind] = [keyEnd(packed, from - 1), keyEnd(packed, to - 1)];
+  const used = usedBytes(leaf);
+  const keys = size * slotBytes;
+  const first = keyEnd(packed, from - 1);
+  const behind = keyEnd(packed, to - 1);
   const slots = (to - from) * slotBytes;
   packed.copyWithin(from * slotBytes, to * slotBytes, keys + first);
   packed.copyWithin(keys - slots + first, keys + behind, used);
@@ -93,7 +96,8 @@ export const removeKeys = (leaf: Leaf, from: number, to: number): Uint8Array => 
 /** A new array with the keys of both leaves. Those of `left` are the lower ones. */
 export const joinLeaves = (left: Leaf, right: Leaf): Uint8Array => {
   const packed = new Uint8Array(usedBytes(left) + usedBytes(right));
-  const [leftSlots, rightSlots] = [left.size * slotBytes, right.size * slotBytes];
+  const leftSlots = left.size * slotBytes;
+  const rightSlots = right.size * slotBytes;
   packed.set(left.packed.subarray(0, leftSlots));
   packed.set(right.packed.subarray(0, rightSlots), leftSlots);
   packed.set(left.packed.subarray(leftSlots, usedBytes(left)), leftSlots + rightSlots);

@@ -95,7 +95,8 @@ export const leafOf = (leaf: Leaf, edition: number): OwnNode => {
   own.packed = leaf.packed;
   own.size = leaf.size;
   for (let index = 0; index < leaf.size; index++) {
-    const [key, cell] = [keyAt(leaf, index), cellAt(leaf, index)];
+    const key = keyAt(leaf, index);
+    const cell = cellAt(leaf, index);
     addEntry(own, keyHash(key), key.length, cell, 1);
     widen(own, cell);
   }
@@ -123,7 +124,8 @@ export const ownedBy = (node: TreeNode, edition: number): OwnNode => {
 
 /** How many of the ascending keys are below `key`. */
 export const countBelow = (keys: readonly string[], key: string): number => {
-  let [low, high] = [0, keys.length];
+  let low = 0;
+  let high = keys.length;
   while (low < high) {
     const middle = (low + high) >>> 1;
     if (keys[middle]! < key) low = middle + 1;
@@ -134,7 +136,8 @@ export const countBelow = (keys: readonly string[], key: string): number => {
 
 /** The child of an inner node under which `key` belongs. */
 export const childFor = ({ keys }: TreeNode, key: Bytes): number => {
-  let [low, high] = [1, keys.length];
+  let low = 1;
+  let high = keys.length;
   while (low < high) {
     const middle = (low + high) >>> 1;
     if (keys[middle]! <= key) low = middle + 1;

@@ -59,7 +59,8 @@ export const treeVisit = (
   filter: Filter | null = null,
 ): boolean => {
   if (hasNone(node, filter)) return true;
-  const [first, last] = [firstIn(node, span), lastIn(node, span)];
+  const first = firstIn(node, span);
+  const last = lastIn(node, span);
   if (node.children === null && filter?.scanned !== undefined) filter.scanned.spent += node.size;
   for (let step = 0; step <= last - first; step++) {
     const at = descending ? last - step : first + step;
@@ -83,7 +84,8 @@ const countPassing = (leaf: TreeNode, first: number, last: number, filter: Filte
 export const treeCount = (node: TreeNode, span: Span, filter: Filter | null = null): number => {
   if (hasNone(node, filter)) return 0;
   if (span === everyKey && hasOnly(node, filter)) return node.size;
-  const [first, last] = [firstIn(node, span), lastIn(node, span)];
+  const first = firstIn(node, span);
+  const last = lastIn(node, span);
   if (node.children === null)
     return hasOnly(node, filter) ? Math.max(0, last + 1 - first) : countPassing(node, first, last, filter!);
   let count = 0;

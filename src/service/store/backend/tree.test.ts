@@ -28,7 +28,8 @@ const leavesOf = (root: TreeNode): TreeNode[] => {
 
 /** Checks the form, sums and separators of every node. Returns the depth. */
 const depthOf = (node: TreeNode): number => {
-  const [rows, sums] = [rowsOf(node), noSums()];
+  const rows = rowsOf(node);
+  const sums = noSums();
   for (const [key, cell] of rows) addEntry(sums, keyHash(key), key.length, cell, 1);
   ensureEqual({ bytes: node.bytes, hashHigh: node.hashHigh, hashLow: node.hashLow }, sums, "the sums");
   ensure(node.size === rows.length && (node.children?.length ?? node.size) <= 64, "the size is right");
@@ -54,7 +55,8 @@ it("a tree behaves like a sorted map, and its views never change", () => {
     const sorted = () => [...model].sort(([a], [b]) => (a < b ? -1 : 1));
     const drawSpan = (): Span => ({ from: drawKey(draw, 1), end: draw.chance("open", 0.1) ? null : drawKey(draw, 1) });
     const views: (readonly [TreeNode, Row[]])[] = [];
-    let [root, edition] = [emptyTree(), 1];
+    let root = emptyTree();
+    let edition = 1;
     const write = (step: number): void => {
       const key = drawKey(draw, padding);
       const cell = cellFor(model.get(key)?.createRevision ?? step, step);

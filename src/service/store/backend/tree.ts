@@ -96,7 +96,8 @@ interface Write extends Sums {
 
 const writeInLeaf = (own: OwnNode, write: Write): number => {
   const { key } = write;
-  const [found, ofKey] = [searchLeaf(own, key), keyHash(key)];
+  const found = searchLeaf(own, key);
+  const ofKey = keyHash(key);
   const at = found < 0 ? ~found : found;
   const before = found < 0 ? null : cellAt(own, at);
   const cell = write.next(before);
@@ -130,7 +131,8 @@ const widthOf = ({ children, size }: TreeNode): number => children?.length ?? si
 
 /** Joins the child at `at` with the child before it, if one of them is below `widthMin` and both fit into one node. */
 const joinChildren = ({ keys, children, edition }: OwnNode, at: number): void => {
-  const [left, right] = [children![at - 1], children![at]];
+  const left = children![at - 1];
+  const right = children![at];
   if (left === undefined || right === undefined) return;
   if (Math.min(widthOf(left), widthOf(right)) >= widthMin || widthOf(left) + widthOf(right) > widthMax) return;
   assert((left.children === null) === (right.children === null), "all leaves of a tree are equally deep");
@@ -144,7 +146,8 @@ const joinChildren = ({ keys, children, edition }: OwnNode, at: number): void =>
 };
 
 const cutFromLeaf = (own: OwnNode, { from, end }: Span): void => {
-  const [first, behind] = [rankInLeaf(own, from), end === null ? own.size : rankInLeaf(own, end)];
+  const first = rankInLeaf(own, from);
+  const behind = end === null ? own.size : rankInLeaf(own, end);
   for (let index = first; index < behind; index++) {
     const key = keyAt(own, index);
     addEntry(own, keyHash(key), key.length, cellAt(own, index), -1);
@@ -208,7 +211,8 @@ const appendIn = (own: OwnNode, leaf: TreeNode): Split | null => {
 };
 
 const splitBetween = (left: TreeNode, node: TreeNode): Split => {
-  const [low, high] = [keyAt(left, left.size - 1), keyAt(node, 0)];
+  const low = keyAt(left, left.size - 1);
+  const high = keyAt(node, 0);
   assert(low < high, "the leaves of a checkpoint are in order");
   return { separator: separatorOf(low, high), node };
 };

@@ -37,10 +37,14 @@ export interface Change {
   readonly lease: LeaseId;
 }
 
-/** The offsets of a record's fields. The key follows them, and then its length again, for reading backwards. */
-const [revisionField, leaseField, skipField, placeField, lengthField, flagsField, cellField] = [
-  0, 7, 14, 21, 25, 29, 31,
-];
+// The offsets of a record's fields. The key follows them, and then its length again, for reading backwards.
+const revisionField = 0;
+const leaseField = 7;
+const skipField = 14;
+const placeField = 21;
+const lengthField = 25;
+const flagsField = 29;
+const cellField = 31;
 const headerBytes = cellField + cellBytes;
 const recordBytes = (keyLength: number): number => headerBytes + keyLength + 4;
 

@@ -212,7 +212,8 @@ export const clearHistory = (history: History, oldest: number): void => {
  * open segment.
  */
 export const segmentFor = ({ closed }: History, revision: number, place: number): number => {
-  let [low, high] = [0, closed.length];
+  let low = 0;
+  let high = closed.length;
   while (low < high) {
     const middle = (low + high) >>> 1;
     const { last, lastPlace } = closed[middle]!;
@@ -237,7 +238,9 @@ export const changesSince = (history: History, after: number): number => {
  */
 export const recentRevision = (history: History): number => {
   const { oldest, changesMax, bytesMax, policy, open } = history;
-  let [changes, bytes, weight] = [0, 0, 0];
+  let changes = 0;
+  let bytes = 0;
+  let weight = 0;
   const bounds = policy?.keepsMinimum === false ? policy : { ms: 0, revisions: 0, bytes: 0 };
   const least = Math.max(oldest, bounds.revisions > 0 ? roundedDown(open.last, Math.ceil(bounds.revisions / 4)) : 0);
   for (let index = history.closed.length; index >= 0; index--) {

@@ -28,7 +28,8 @@ it.each<object>([
   { keys: { key: "b", end: "z" } },
   { keys: { key: "a" } },
 ])("a watch with %j does not get the result of another one", (change) => {
-  const [store, query] = [filled(), { ...base, ...change } as EtcdQuery];
+  const store = filled();
+  const query = { ...base, ...change } as EtcdQuery;
   expect(store.query(base)).not.toEqual(store.query(query));
   expect(store.query(query)).toEqual(filled().query(query));
 });
@@ -38,7 +39,8 @@ it.each([
   { kind: "compact", revision: 3 },
   { kind: "compact", revision: 4 },
 ] as const)("a result is shared only until %j", (command) => {
-  const [store, fresh] = [filled(), filled()];
+  const store = filled();
+  const fresh = filled();
   const eventsOf = () => (store.query(base) as { events: unknown }).events;
   const before = eventsOf();
   expect(eventsOf()).toBe(before);

@@ -50,7 +50,8 @@ export const sharedChanges = (
     // Don't cache a request without `skip`: its result may contain a whole revision of any size.
     if (request.skip === undefined) return changesAfter(state, disk, request, eventsMax, meter);
     const { history, revision } = state;
-    const [{ oldest }, needed] = [history!, oldestNeeded(state)];
+    const { oldest } = history!;
+    const needed = oldestNeeded(state);
     if (
       history !== source.history ||
       revision !== source.revision ||
@@ -64,7 +65,8 @@ export const sharedChanges = (
     if (shared === undefined) {
       const own = newMeter();
       shared = { request, result: changesAfter(state, disk, request, eventsMax, own), work: own.spent };
-      if (results.unshift(shared) > resultsMax) results.pop();
+      results.unshift(shared);
+      if (results.length > resultsMax) results.pop();
     }
     meter.spent += shared.work;
     return shared.result;

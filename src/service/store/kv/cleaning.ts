@@ -90,7 +90,8 @@ const filesToFree = (state: KeyValueState, roomBytes: number): readonly number[]
   const { usage, stream } = state.values;
   const oldest = oldestNeeded(state);
   const files: number[] = [];
-  let [leftBytes, freedBytes] = [roomBytes, 0];
+  let leftBytes = roomBytes;
+  let freedBytes = 0;
   const emptiestFirst = [...usage].sort(
     ([, one], [, other]) => one.liveBytes * other.bytes - other.liveBytes * one.bytes,
   );
@@ -119,7 +120,8 @@ const moveValue = (state: KeyValueState, disk: Disk, key: Bytes): number => {
 /** Moves some values out of these files. Returns the key at which to continue, or null at the end of the index. */
 const moveSome = (state: KeyValueState, disk: Disk, files: readonly number[], from: Bytes): Bytes | null => {
   const keys: Bytes[] = [];
-  let [looks, bytes] = [0, 0];
+  let looks = 0;
+  let bytes = 0;
   let next: Bytes | null = null;
   treeLeaves(state.root, from, (leaf) => {
     if (keys.length >= disk.batchKeys || looks >= disk.batchKeys * looksPerKey) {
@@ -170,11 +172,13 @@ const pruneTombstones = ({ cleaning, revision, edition }: KeyValueState, history
     if (tombstones.size === 0 || (oldest <= cleaning.prunedAt && !isWasteful)) return false;
     cleaning.prunedBelow = oldest;
   }
-  const [from, rows] = [cleaning.pruning ?? "", [] as Bytes[]];
+  const from = cleaning.pruning ?? "";
+  const rows: Bytes[] = [];
   let looks = 0;
   cleaning.pruning = null;
   treeVisit(tombstones, { from, end: null }, (row, tombstone) => {
-    if (++looks > 4 * disk.batchKeys) cleaning.pruning = row;
+    looks++;
+    if (looks > 4 * disk.batchKeys) cleaning.pruning = row;
     else if (isUnneeded(tombstone)) rows.push(row);
     return cleaning.pruning === null;
   });

@@ -51,7 +51,8 @@ const writesOf = (operations: readonly EtcdOperation[], isDialect: boolean): Wri
   const writes: Writes = { puts: new Set(), deletes };
   for (const operation of operations) {
     if (operation.kind !== "transaction") continue;
-    const [success, failure] = [writesOf(operation.success, isDialect), writesOf(operation.failure, isDialect)];
+    const success = writesOf(operation.success, isDialect);
+    const failure = writesOf(operation.failure, isDialect);
     if (success === null || failure === null || !addNested(writes, success, failure)) return null;
   }
   for (const operation of operations) {

@@ -115,7 +115,8 @@ const partsPerPass = 1_024;
 const firstCursor = (reading: PartReader): RangeCursor => {
   const { state, request, meter, entriesMax } = reading;
   const { sort } = request;
-  const [left, unsorted] = [limitOf(request), sortedMax(request)];
+  const left = limitOf(request);
+  const unsorted = sortedMax(request);
   if (request.countOnly === true) return { span: null, heap: null, left, unsorted };
   if (sort === undefined || sort.by === "key") return { span: spanOf(request), heap: null, left, unsorted };
   const heap = emptyHeap(sort.by, sort.descending, Math.min(left, partsPerPass * entriesMax));

@@ -270,7 +270,8 @@ const admitOverQuota = (state: KeyValueState, command: EtcdOperation, context: C
 };
 
 const applyOnDraft = (state: KeyValueState, command: EtcdOperation, context: CommandContext): Outcome => {
-  const [draft, writes] = [draftOf(state), [] as Write[]];
+  const draft = draftOf(state);
+  const writes: Write[] = [];
   const response = perform(draft, command, { ...context, draft: { base: state, writes, hasClearedHistory: false } });
   if (response.kind === "refused") return response;
   if (writes.length === 0) return { kind: "done", revision: state.revision, response };

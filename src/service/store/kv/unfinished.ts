@@ -47,7 +47,8 @@ const deleteSome = (
   isRecorded: boolean,
   meter: Meter,
 ): boolean => {
-  let [count, bytes] = [0, 0];
+  let count = 0;
+  let bytes = 0;
   while (count < keys.length && bytes < batchBytesMax) bytes += keys[count++]!.length;
   removeKeys(state, disk, keys.slice(0, count), isRecorded);
   meter.spent += count * disk.writeWork + bytes;

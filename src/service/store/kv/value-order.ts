@@ -31,7 +31,8 @@ export const compareValues = (source: ValueSource, one: StoredValue, other: Stor
   const length = Math.min(one.length, other.length);
   for (let equal = Math.min(length, rankBytes), count = firstReadBytes; equal < length; count *= 8) {
     const end = Math.min(count, length);
-    const [left, right] = [valueBytes(source, one, end), valueBytes(source, other, end)];
+    const left = valueBytes(source, one, end);
+    const right = valueBytes(source, other, end);
     meter.spent += readWork + Math.ceil(end / bytesPerWork);
     while (equal + 4 <= end && readWord(left, equal) === readWord(right, equal)) equal += 4;
     while (equal < end && left[equal] === right[equal]) equal++;

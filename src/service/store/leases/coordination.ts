@@ -46,7 +46,8 @@ export const enableCoordination = (state: KeyValueState): void => {
  */
 export const adoptPolicy = (state: KeyValueState, policy: Policy, timeMs: number): void => {
   enableCoordination(state);
-  const [history, coordination] = [state.history!, state.coordination!];
+  const history = state.history!;
+  const coordination = state.coordination!;
   coordination.timeMs = Math.floor(timeMs);
   if (history.policy === null) {
     // Replicas may disagree about the changes up to `enabledAt`, so those must not count.

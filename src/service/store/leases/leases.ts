@@ -78,7 +78,8 @@ const unschedule = (leases: Leases, lease: number, edition: number): void => {
 
 /** Grants or renews a lease. */
 export const setLease = (leases: Leases, id: LeaseId, ttlMs: number, expiryMs: number, edition: number): void => {
-  const [lease, upperBits] = [leaseNumberOf(id), upperBitsOf(id)];
+  const lease = leaseNumberOf(id);
+  const upperBits = upperBitsOf(id);
   unschedule(leases, lease, edition);
   if (ttlOf(leases, lease) !== ttlMs) leases.ttlMs = withRow(leases.ttlMs, sortable(lease), ttlMs, edition, upperBits);
   leases.expiryMs = withRow(leases.expiryMs, sortable(lease), expiryMs, edition);

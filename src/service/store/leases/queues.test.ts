@@ -77,8 +77,10 @@ it("the index has exactly the keys of the queues, and a read through it equals o
       });
       ensureEqual(keysIn(state.queues, "", null), rows.sort(), "the index");
       for (let reads = 0; reads < 3; reads++) {
-        const [request, limit] = [drawRead(draw, state.revision), draw.between("limit", 1, 3)];
-        const [sorted, first] = [read(request).entries, read({ ...request, limit })];
+        const request = drawRead(draw, state.revision);
+        const limit = draw.between("limit", 1, 3);
+        const sorted = read(request).entries;
+        const first = read({ ...request, limit });
         ensureEqual([first.entries, first.more], [sorted.slice(0, limit), sorted.length > limit], "a read");
       }
     }

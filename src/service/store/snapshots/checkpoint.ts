@@ -129,7 +129,8 @@ export const checkpointing: Slicing<KeyValueState> = {
     if (chunk.kind === "head") restoreHead(state, chunk);
     else if (chunk.kind === "segments") state.history!.closed = [...state.history!.closed, ...chunk.segments];
     else {
-      const [holder, { tree }] = [holderOf(state, chunk.tree), chunk];
+      const holder = holderOf(state, chunk.tree);
+      const { tree } = chunk;
       for (const leaf of chunk.leaves)
         holder[tree] = treeAppend(holder[tree], leafWith(leaf.packed, leaf, 0), state.edition);
     }

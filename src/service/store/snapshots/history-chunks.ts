@@ -43,7 +43,9 @@ const isKept = (state: KeyValueState, { revision, replaced }: Change): boolean =
 
 export const savedSegment = (state: KeyValueState, disk: Disk, segment: Readonly<Segment>): SavedSegment => {
   const { changes, bytes, weight, memory, firstMs, lastMs } = segment;
-  const [keys, slots, values] = [[] as Bytes[], [] as number[], new Uint8Array(bytes)];
+  const keys: Bytes[] = [];
+  const slots: number[] = [];
+  const values = new Uint8Array(bytes);
   const upperBits: number[] = [];
   let used = 0;
   visitSegment(state.history!, disk, segment, segment.start, (key, header) => {
@@ -77,7 +79,8 @@ export const savedSegment = (state: KeyValueState, disk: Disk, segment: Readonly
  */
 const restoredChange = (state: KeyValueState, disk: Disk, saved: SavedSegment, index: number): Change => {
   const field = (number: number): number => saved.slots[index * slotWidth + number] ?? 0;
-  const [revision, isDeletion] = [Math.abs(field(0)), field(0) < 0];
+  const revision = Math.abs(field(0));
+  const isDeletion = field(0) < 0;
   const lease = joinLeaseId(field(5), saved.upperBits?.[index] ?? 0);
   if (field(4) === 0) return { revision, isDeletion, replaced: null, lease };
   const value = storeValue(state.values, disk, saved.values.subarray(field(1 - slotWidth), field(1)), revision);

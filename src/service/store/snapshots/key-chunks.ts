@@ -63,7 +63,8 @@ export const leavesOf = (
   from: Bytes,
 ): { readonly leaves: readonly StoreLeaf[]; readonly next: Bytes | null } => {
   const groups: Row[][] = [];
-  let [bytes, leafBytes] = [0, 0];
+  let bytes = 0;
+  let leafBytes = 0;
   let next: Bytes | null = null;
   treeVisit(tree, { from, end: null }, (key, cell) => {
     if ((groups.at(-1)?.length ?? leafKeysMax) === leafKeysMax || leafBytes + cell.length > leafBytesMax) {

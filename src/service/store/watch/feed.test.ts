@@ -4,7 +4,8 @@ import { wrappedMachine } from "../../replication/wrapped-machine.ts";
 import { type ChangesRequest, type Keys, type StoreCommand, type StoreResult, storeMachine } from "../index.ts";
 import { prefixKeys } from "../kv/prefix-keys.ts";
 
-const [writer, reader] = [1, 2];
+const writer = 1;
+const reader = 2;
 const holdMs = 50;
 const put = (key: string, value: string | Uint8Array = ""): StoreCommand => ({ kind: "put", key, value });
 

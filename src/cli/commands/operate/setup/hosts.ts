@@ -38,7 +38,8 @@ export const checkHosts = (hosts: readonly string[]): void => {
       );
     seen.add(host);
   }
-  const [local, remote] = [hosts.find(isLoopback), hosts.find((host) => !isLoopback(host))];
+  const local = hosts.find(isLoopback);
+  const remote = hosts.find((host) => !isLoopback(host));
   if (local !== undefined && remote !== undefined)
     throw usage(
       `${remote} cannot reach the loopback address ${local}: give loopback addresses for all hosts, or for none`,

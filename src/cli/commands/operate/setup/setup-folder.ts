@@ -124,10 +124,10 @@ export const readSetup = async (directory: string): Promise<ExistingSetup> => {
   const replicas = await readReplicas(directory, cluster);
   const entries = [...replicas.values()].flatMap((fields) => fields.members);
   const hosted = members.map(({ id, client: address }) => {
-    const [{ host }, client] = [address, addressText(address)];
+    const client = addressText(address);
     // The cluster file has no peer addresses.
-    const peer = entries.find((one) => one.id === id && one.client === client)?.peer ?? addressAt(host, "peer");
-    return { id, peer, client, host };
+    const peer = entries.find((one) => one.id === id && one.client === client)?.peer ?? addressAt(address.host, "peer");
+    return { id, peer, client, host: address.host };
   });
   return { directory, cluster, members: hosted.sort((one, other) => one.id - other.id), replicas };
 };

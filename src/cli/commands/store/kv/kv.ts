@@ -91,16 +91,20 @@ const indented = (value: object, depth: number): string =>
 
 /** Writes keys as one JSON document in pieces: the whole may exceed the maximum length of a string. */
 class EntriesJson {
-  #count = 0;
+  #isEmpty = true;
 
   piece(entries: readonly object[]): string {
-    return entries
-      .map((entry) => `${this.#count++ === 0 ? '{\n  "entries": [\n    ' : ",\n    "}${indented(entry, 2)}`)
-      .join("");
+    let text = "";
+    for (const entry of entries) {
+      text += this.#isEmpty ? '{\n  "entries": [\n    ' : ",\n    ";
+      text += indented(entry, 2);
+      this.#isEmpty = false;
+    }
+    return text;
   }
 
   end(): string {
-    return this.#count === 0 ? '{\n  "entries": []\n}\n' : "\n  ]\n}\n";
+    return this.#isEmpty ? '{\n  "entries": []\n}\n' : "\n  ]\n}\n";
   }
 }
 

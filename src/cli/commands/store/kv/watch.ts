@@ -42,7 +42,8 @@ const watch = (key: string, flags: WatchFlags): Promise<number> =>
     let count = 0;
     for await (const event of client.watch(prefix ? { prefix: key } : key, options)) {
       await standardOutput.write(`${json ? eventJson(event) : eventText(event)}\n`);
-      if (++count === limit) return 0;
+      count++;
+      if (count === limit) return 0;
     }
     return exitInterrupted;
   });

@@ -21,7 +21,8 @@ const expectNoEffect = (server: Server, deliver: Deliver, what: string): void =>
 const expectVote = (server: Server, from: number, m: RequestVote, deliver: Deliver): void => {
   const { s, io } = server;
   const { currentTerm, votedFor, isLoyal, role } = s;
-  const [own, timers] = [endOfLog(s, io), timersOf(server)];
+  const own = endOfLog(s, io);
+  const timers = timersOf(server);
   const isPreVote = m.kind === "RequestPreVote";
   const isFree = m.term > currentTerm || (!isPreVote && (votedFor ?? from) === from);
   const isUpToDate = (m.lastLogTerm - own.term || m.lastLogIndex - own.index) >= 0;
@@ -69,7 +70,8 @@ const expectInTerm = (server: Server, from: number, m: Message, deliver: Deliver
       "an outdated reply restarts nothing",
     );
   }
-  const [matchIndex, term] = [progress?.matchIndex ?? 0, s.currentTerm];
+  const matchIndex = progress?.matchIndex ?? 0;
+  const term = s.currentTerm;
   deliver();
   const mayBeLost = m.kind === "AppendEntriesReply" && !m.success && m.matchIndex <= matchIndex;
   ensure(

@@ -44,7 +44,8 @@ const refusalOfChange = ({ s, io }: Server, change: MembershipChange): string | 
 };
 
 const drawChange = (draw: Draw): MembershipChange => {
-  const [one, other] = [draw.pick("member", [...nodes, ...nodes, stranger]), draw.pick("member", nodes)];
+  const one = draw.pick("member", [...nodes, ...nodes, stranger]);
+  const other = draw.pick("member", nodes);
   return draw.pick<MembershipChange>("change", [
     { voters: [other] },
     { voters: nodes },
@@ -61,7 +62,8 @@ const request = (cluster: SteppedCluster, draw: Draw, self: number, name: string
     const answer = cluster.answers.get(cluster.request(self, name, ...args)) ?? "";
     ensureEqual(answer.includes(",") ? answer : null, refusal, `the refusal of ${name}`);
   };
-  const [to, change] = [draw.pick("successor", [...nodes, stranger]), drawChange(draw)];
+  const to = draw.pick("successor", [...nodes, stranger]);
+  const change = drawChange(draw);
   if (name === "propose") ask(refusalOfProposal(server), "x".repeat(draw.between("bytes", 1, 4)));
   else if (name === "read") ask(refusalOfRead(server));
   else if (name === "transferLeadership") ask(refusalOfTransfer(server, to), to);
@@ -109,7 +111,8 @@ const delayAfterOpening = ({ s, io, settings: { startStepMs } }: Server, peer: n
 const changeSession = (cluster: SteppedCluster, self: number, peer: number, event: "opened" | "ended"): void =>
   cluster.step(self, (server) => {
     const { node, s, settings } = server;
-    const [before, sent] = [node.timerNamed("election"), cluster.sent];
+    const before = node.timerNamed("election");
+    const sent = cluster.sent;
     const expected = (event === "ended" ? delayAfterEnd : delayAfterOpening)(server, peer);
     const isVoting = configurationOfServer(s).voters.includes(peer);
     const asksAgain = event === "opened" && settings.startStepMs !== null && s.role === "pre-candidate" && isVoting;
@@ -173,7 +176,8 @@ export const disturb = (cluster: SteppedCluster, draw: Draw, steps: number): voi
     }
   };
   const session = (): void => {
-    const [self, peer] = [any(), mostlyLeader()];
+    const self = any();
+    const peer = mostlyLeader();
     if (self !== peer) changeSession(cluster, self, peer, draw.pick("session", ["opened", "ended"] as const));
   };
   const isolate = (): void => {

@@ -82,7 +82,8 @@ const notesOn = (volume: Volume, fileBytes: number): MachineOnVolume<Notes, Note
   query: (notes) => keysOf(notes).reduce((all, key) => all + read(volume, notes, key), ""),
   parts: {
     part(notes, _query, cursor) {
-      const [at, keys] = [(cursor ?? 0) as number, keysOf(notes)];
+      const at = (cursor ?? 0) as number;
+      const keys = keysOf(notes);
       return { result: read(volume, notes, keys[at] ?? ""), next: at + 1 < keys.length ? at + 1 : null };
     },
     join: (parts) => parts.join(""),

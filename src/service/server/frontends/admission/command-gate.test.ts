@@ -8,7 +8,8 @@ import { WriteBudget } from "./write-budget.ts";
 const MiB = 1024 * 1024;
 /** The largest value, with its request. */
 const large = MiB + 100;
-const [a, b] = [{ name: "a" }, { name: "b" }];
+const a = { name: "a" };
+const b = { name: "b" };
 
 const useFakeClock = (): void => {
   vi.useFakeTimers({ toFake: ["setTimeout", "performance"] });

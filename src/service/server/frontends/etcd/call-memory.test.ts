@@ -46,7 +46,8 @@ it("does not abort a large call again and again for the sake of calls that never
 it("aborts the calls of the connection that holds most, although another one has a larger call", () => {
   const memory = new CallMemory(100);
   const aborted: object[] = [];
-  const [greedy, other] = [{ name: "greedy" }, { name: "other" }];
+  const greedy = { name: "greedy" };
+  const other = { name: "other" };
   for (const [connection, bytes] of [[other, 30], ...Array(8).fill([greedy, 10])])
     memory.add({ connection, abort: () => aborted.push(connection) }, bytes);
   expect(aborted).toEqual([greedy, greedy]);

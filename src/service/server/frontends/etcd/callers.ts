@@ -57,7 +57,8 @@ export class Callers {
   #holderOf(certificate: X509Certificate): Caller {
     let caller = this.#byCertificate.get(certificate);
     if (caller === undefined) {
-      const [client, serial] = [commonNameOf(certificate), serialOf(certificate.serialNumber)];
+      const client = commonNameOf(certificate);
+      const serial = serialOf(certificate.serialNumber);
       caller = { identity: { kind: "client", cluster: this.#cluster, client, serial }, frontEnd: "etcd" };
       this.#byCertificate.set(certificate, caller);
     }

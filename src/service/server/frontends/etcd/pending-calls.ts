@@ -26,7 +26,8 @@ export class PendingCalls {
     if (older !== null) older.newer = newer;
     if (newer === null) this.#newest = older;
     else newer.older = older;
-    call.older = call.newer = null;
+    call.older = null;
+    call.newer = null;
     this.size--;
   }
 

@@ -35,7 +35,8 @@ export const listKeys = async (
   // Read from the key `after` itself and then skip it, because its successor may exceed the maximum length of a key.
   const request = { ...keys, key: [after, keys.key].sort()[1]!, limit: asked.limit + 2 };
   const entries: Entry[] = [];
-  let [bytes, revision] = [0, 0];
+  let bytes = 0;
+  let revision = 0;
   const page = (hasMore: boolean): Reply => {
     const next = hasMore ? cursorOf(entries.at(-1)!.key, isUpgraded()) : null;
     return { status: 200, body: { revision, entries: entries.map(entryJson), next } };

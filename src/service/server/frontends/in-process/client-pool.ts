@@ -112,7 +112,8 @@ export class ClientPool<Client extends Closable> {
   }
 
   #release(key: string, entry: Entry<Client>): void {
-    if (--entry.users > 0) return;
+    entry.users--;
+    if (entry.users > 0) return;
     entry.lastUsedMs = performance.now();
     if (this.#entries.get(key) === entry) {
       if (entry.isRetired) this.#remove(key, entry);

@@ -33,7 +33,8 @@ const done = (id: number) => ({ kind: "done" as const, id });
 describe("LocalLink", () => {
   it("copies messages in both directions, and delivers responses in a later turn", async () => {
     const { link, seen, respond } = await openLink();
-    const [request, response] = [{ kind: "status", id: 1 }, done(1)];
+    const request = { kind: "status", id: 1 };
+    const response = done(1);
     link.send(request);
     respond(response);
     request.id = response.id = 2;

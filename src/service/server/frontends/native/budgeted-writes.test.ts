@@ -32,7 +32,8 @@ it("holds back a connection beyond the budget, and keeps the order of its reques
 
 it("passes on repeated runs, and the tiny ones of other connections, at once", () => {
   const budget = new WriteBudget();
-  const [one, other] = [connectionOn(budget), connectionOn(budget)];
+  const one = connectionOn(budget);
+  const other = connectionOn(budget);
   budget.claim({}, 1024 * 1024 - 100);
   one.execute(0);
   one.execute(0);
@@ -42,7 +43,8 @@ it("passes on repeated runs, and the tiny ones of other connections, at once", (
 
 it("frees the budget of a connection that ends, and drops its waiting requests", async () => {
   const budget = new WriteBudget();
-  const [one, other] = [connectionOn(budget), connectionOn(budget)];
+  const one = connectionOn(budget);
+  const other = connectionOn(budget);
   for (const first of [0, 1]) one.execute(first);
   other.execute(7);
   one.writes.close();

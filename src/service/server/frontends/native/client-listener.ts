@@ -35,7 +35,8 @@ export class ClientListener {
     this.#gate = new ConnectionGate(server, {
       connectionsMax: this.#limits.connectionsMax,
       onConnection: (socket) => {
-        const [identity, address] = [identify(socket), remoteAddressOf(socket)];
+        const identity = identify(socket);
+        const address = remoteAddressOf(socket);
         const onRefused = (error: Error): void =>
           options.onRefused(Object.assign(new Error(withAddress(error.message, address), { cause: error }), error));
         if (identity.kind !== "refused") return this.#accept(socket, identity, onRefused);

@@ -50,7 +50,9 @@ const isEnabledIn = async (source: EtcdSource, login: Login): Promise<boolean> =
 export const permissionsOf = (listed: readonly Decoded<"Permission">[]): readonly Permission[] => {
   const byRange = new Map<string, Permission>();
   for (const { key: first, range_end, permType } of listed) {
-    const [key, end, allows] = [bytesOf(first), bytesOf(range_end), permissionTypes[permType]];
+    const key = bytesOf(first);
+    const end = bytesOf(range_end);
+    const allows = permissionTypes[permType];
     if (allows === undefined || key === "" || (end !== "" && end !== "\0" && end <= key)) continue;
     const range = JSON.stringify([key, end]);
     const isSame = (byRange.get(range)?.allows ?? allows) === allows;

@@ -7,25 +7,26 @@ import type { EtcdSource } from "./etcd-source.ts";
 type Request = { readonly key: Uint8Array; readonly range_end: Uint8Array; readonly limit: number };
 
 const textOf = (bytes: Uint8Array): string => Buffer.from(bytes).toString("latin1");
-const [small, large] = [new Uint8Array(1), new Uint8Array(1_000_000)];
+const small = new Uint8Array(1);
+const large = new Uint8Array(1_000_000);
 
 /** Copies from a model of etcd, and returns what that has cost it. */
 const costOf = async (keys: readonly string[], valueAt: (key: string) => Uint8Array = () => small) => {
   const sorted = [...new Set(keys)].sort();
   const indexOf = (key: string): number => {
-    let [low, high] = [0, sorted.length];
+    let low = 0;
+    let high = sorted.length;
     while (low < high) {
       const middle = (low + high) >> 1;
-      [low, high] = sorted[middle]! < key ? [middle + 1, high] : [low, middle];
+      if (sorted[middle]! < key) low = middle + 1;
+      else high = middle;
     }
     return low;
   };
   const cost = { requests: 0, counted: 0, pageKeys: 0 };
   const call = async (_: "Range", { key, range_end, limit }: Request) => {
-    const [first, end] = [
-      indexOf(textOf(key)),
-      textOf(range_end) === "\0" ? sorted.length : indexOf(textOf(range_end)),
-    ];
+    const first = indexOf(textOf(key));
+    const end = textOf(range_end) === "\0" ? sorted.length : indexOf(textOf(range_end));
     const page = sorted.slice(first, Math.min(end, first + limit));
     cost.requests++;
     cost.counted += end - first;

@@ -33,7 +33,8 @@ interface Range {
 const middleOf = (key: Uint8Array, end: Uint8Array): Uint8Array | null => {
   const digits = 2 * (Math.max(key.length, end.length) + 1);
   const numberOf = (bytes: Uint8Array): bigint => BigInt(`0x${Buffer.from(bytes).toString("hex").padEnd(digits, "0")}`);
-  const [low, high] = [numberOf(key), end === zero ? 16n ** BigInt(digits) : numberOf(end)];
+  const low = numberOf(key);
+  const high = end === zero ? 16n ** BigInt(digits) : numberOf(end);
   if (low >= high) return null;
   const middle = Buffer.from(((low + high) / 2n).toString(16).padStart(digits, "0"), "hex");
   return middle.subarray(0, middle.findLastIndex((byte) => byte !== 0) + 1);
@@ -44,7 +45,9 @@ export async function* pagesOf(source: EtcdSource, revision: number): AsyncGener
   // A stack of nested ranges: each range lies within the one before it.
   const ranges: Range[] = [{ end: zero, keysBefore: 0 }];
   let key: Uint8Array = zero;
-  for (let [limit, copied] = [firstPageKeys, 0]; ranges.length > 0; ) {
+  let limit = firstPageKeys;
+  let copied = 0;
+  while (ranges.length > 0) {
     const range = ranges.at(-1)!;
     const page = await source.call("Range", { key, range_end: range.end, revision, limit }).catch((error: unknown) => {
       if (limit > 1 && isTooLong(error)) return null;

@@ -40,7 +40,8 @@ const writeSnapshot = async (source: EtcdSource, rules: Rules, output: Output): 
   await write(writer.begin({ ...origin, ...access, index: 1, machine, version, entries, revision }));
   await write(writer.add({ kind: "service", machine, version, timeMs: 0, addresses: new Map() }));
   if (rulesBytes(rules) > 0) await write(writer.add({ kind: "machine", chunk: importedRules(revision, rules) }));
-  let [keys, leases] = [0, 0];
+  let keys = 0;
+  let leases = 0;
   const progress = new ProgressLine(() => `copying from etcd · ${grouped(keys)} of ${grouped(entries)} keys`);
   try {
     for await (const chunk of chunksOfEtcd(source, revision)) {
@@ -64,7 +65,8 @@ const writeSnapshot = async (source: EtcdSource, rules: Rules, output: Output): 
 /** What the operator must know about users, in paragraphs. */
 const accessNotes = (rules: Rules, flags: EtcdFlags): readonly string[] => {
   if (flags.users === false) return ["Users and roles are not copied: the new cluster will serve every client."];
-  const [[login], others] = [userNames(rules, true), userNames(rules, false)];
+  const [login] = userNames(rules, true);
+  const others = userNames(rules, false);
   const way =
     login === undefined
       ? "To set passwords, connect with a certificate of the user root."
@@ -88,7 +90,8 @@ export const fromEtcd = async (path: string, flags: EtcdFlags): Promise<number> 
     return { rules, ...(await writeSnapshot(source, rules, output)) };
   });
   const verified = await readingSnapshot(path, "verifying", (reader) => reader.end());
-  const [users, roles] = [entriesOf(rules.users.byName).length, entriesOf(rules.roles.byName).length];
+  const users = entriesOf(rules.users.byName).length;
+  const roles = entriesOf(rules.roles.byName).length;
   if (flags.json === true) {
     const usersWithoutPassword = userNames(rules, false);
     printJson({ ...snapshotJson(path, verified), leases, latestRevision, users, roles, usersWithoutPassword });

@@ -277,7 +277,8 @@ export class Backend {
   }
 
   async #probe(caller: Caller): Promise<void> {
-    const [untilMs, patientUntilMs] = [performance.now() + requestMsMax, performance.now() + standingMsMax];
+    const untilMs = performance.now() + requestMsMax;
+    const patientUntilMs = performance.now() + standingMsMax;
     for (;;) {
       const { source, standsStill, status } = this.replica;
       // Once the log has an epoch entry, every member runs release 0.3.0 or later.
@@ -311,7 +312,8 @@ export class Backend {
   async #queryAt(source: NodeId, query: EtcdQuery, consistency: Consistency, origin: ReadOrigin): Promise<EtcdResult> {
     const written = this.#written;
     const reader = this.#readerOf(origin.connection ?? this);
-    const lane = ++reader.reads > sharedReadsMax ? reader.number : 0;
+    reader.reads++;
+    const lane = reader.reads > sharedReadsMax ? reader.number : 0;
     try {
       const result = await this.#read(source, query, consistency, origin, lane);
       // etcd answers a write only after the contacted member has applied it, so clients expect to read the write at

@@ -30,7 +30,8 @@ it.each([
 
 it("drops a waiting read when its call is over", async () => {
   const handler = { open: () => undefined, handle: () => undefined } as never;
-  const [origin, onFailure] = [{ isOver: false }, vi.fn()];
+  const origin = { isOver: false };
+  const onFailure = vi.fn();
   const reads = new LocalReads(handler, anonymous, () => undefined);
   reads.add({ query: "a", consistency: "linearizable", origin, onPart: () => expect.unreachable(), onFailure });
   await vi.advanceTimersByTimeAsync(100);

@@ -240,7 +240,8 @@ describe("a response", () => {
   });
 
   it("is discarded when the client resets its stream, and the application is notified once", () => {
-    const [server, events] = [inUse(), [] as string[]];
+    const server = inUse();
+    const events: string[] = [];
     const stream = server.stream(5);
     stream.respond(ok);
     stream.write(post, () => events.push("sent"));

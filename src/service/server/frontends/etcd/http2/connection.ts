@@ -137,7 +137,10 @@ export class Http2Connection {
       );
     if (ticks.unread > stalledTicksMax)
       this.close("enhanceYourCalm", `the client read nothing for ${stalledSecondsMax} s`);
-    if (this.#phase === "warned" && ++ticks.warned > 1) this.#drain();
+    if (this.#phase === "warned") {
+      ticks.warned++;
+      if (ticks.warned > 1) this.#drain();
+    }
     this.#streams.onTick();
   }
 

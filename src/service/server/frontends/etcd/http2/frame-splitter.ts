@@ -52,7 +52,8 @@ export class FrameSplitter {
     }
     if (!this.#fill(this.#partial)) return null;
     const frame = frameAt(this.#partial, 0);
-    [this.#partial, this.#partialBytes] = [null, 0];
+    this.#partial = null;
+    this.#partialBytes = 0;
     return frame;
   }
 

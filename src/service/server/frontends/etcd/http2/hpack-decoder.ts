@@ -89,7 +89,8 @@ export class HpackDecoder {
   #string(): string {
     const first = this.#at;
     const length = this.#integer(7);
-    const [block, start] = [this.#block, this.#at];
+    const block = this.#block;
+    const start = this.#at;
     this.#at += length;
     demand(this.#at <= block.length, "compression", "a field block ends within a string");
     return block[first]! & 0x80 ? decodeHuffman(block, start, this.#at) : block.toString("latin1", start, this.#at);

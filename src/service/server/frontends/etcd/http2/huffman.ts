@@ -4,7 +4,8 @@ import { demand } from "./frames.ts";
 import { codeLengths } from "./hpack-tables.ts";
 
 const endOfString = 256;
-const [codeBitsMin, codeBitsMax] = [5, 30];
+const codeBitsMin = 5;
+const codeBitsMax = 30;
 
 const symbolsByCode = Uint16Array.from(codeLengths.keys()).sort(
   (one, other) => codeLengths[one]! - codeLengths[other]! || one - other,
@@ -19,15 +20,20 @@ export const decodeHuffman = (bytes: Buffer, start: number, end: number): string
   const text = Buffer.allocUnsafe(Math.floor(((end - start) * 8) / codeBitsMin));
   let length = 0;
   // The code so far: its bits, how far it lies behind the first code of that length, and how many codes are shorter.
-  let [bits, rank, shorter] = [0, 0, 0];
+  let bits = 0;
+  let rank = 0;
+  let shorter = 0;
   for (let at = start * 8; at < end * 8; at++) {
     rank = 2 * rank + ((bytes[at >> 3]! >> (7 - (at & 7))) & 1);
-    const count = countsByLength[++bits]!;
+    bits++;
+    const count = countsByLength[bits]!;
     if (rank < count) {
       const symbol = symbolsByCode[shorter + rank]!;
       demand(symbol !== endOfString, "compression", "a string contains the symbol EOS");
       text[length++] = symbol;
-      bits = rank = shorter = 0;
+      bits = 0;
+      rank = 0;
+      shorter = 0;
     } else {
       rank -= count;
       shorter += count;

@@ -96,7 +96,8 @@ describe("a field block", () => {
     ["empty frames", fragmentsMax, 0],
     ["full frames", fieldBytesMax / 16_384, 16_384],
   ])("can't continue forever in %s", (_, count, bytes) => {
-    const [server, payload] = [new SteppedConnection(), Buffer.alloc(bytes)];
+    const server = new SteppedConnection();
+    const payload = Buffer.alloc(bytes);
     expect(server.send(frame(1, 0, 1, payload), times(count - 1, frame(9, 0, 1, payload)))).toEqual([]);
     expect(server.send(frame(9, 0, 1, payload))).toEqual([calmed]);
   });
@@ -188,7 +189,8 @@ describe("a client that stalls", () => {
 
 describe("streams", () => {
   it("are limited for each connection, until one ends", () => {
-    const [server, next] = [new SteppedConnection(), 2 * streamsMax + 1];
+    const server = new SteppedConnection();
+    const next = 2 * streamsMax + 1;
     expect(server.send(repeated(streamsMax + 1, headers))).toEqual([`RST ${next} refusedStream`]);
     expect(server.send(data(next, 1), reset(1), headers(next + 2))).toEqual([]);
     expect(server.refusals).toEqual(["a request was refused: its connection already has 10000 open streams"]);
@@ -200,7 +202,8 @@ describe("streams", () => {
     [fieldBytesMax, 400 * 32],
   ])("with fields of %i bytes all open, and 400 of them count as %i towards the shared limit", (bytes, weight) => {
     const census = { streams: 0 };
-    const [server, block] = [new SteppedConnection({ census }), blockOf(bytes)];
+    const server = new SteppedConnection({ census });
+    const block = blockOf(bytes);
     for (let id = 1; id < 800; id += 2) server.send(headers(id, block));
     expect([server.received.size, census.streams]).toEqual([400, weight]);
     server.connection.close("none", "");
@@ -269,7 +272,8 @@ describe("an honest client never reaches a limit", () => {
   });
 
   it("that uploads in small frames, each split by the network", () => {
-    const [server, piece] = [withAllowance(0), data(1, 1)];
+    const server = withAllowance(0);
+    const piece = data(1, 1);
     server.send(headers(1), times(1_000, piece), piece.subarray(0, 5));
     for (let tick = 0; tick < 100; tick++) {
       server.tick();

@@ -80,12 +80,16 @@ export class Outbox {
   /** Section 4.3. */
   addFields(streamId: number, fields: Buffer, endsStream: boolean): void {
     let rest = fields;
-    if (this.#table === "to be emptied") [rest, this.#table] = [Buffer.concat([emptyTable, fields]), "empty"];
+    if (this.#table === "to be emptied") {
+      rest = Buffer.concat([emptyTable, fields]);
+      this.#table = "empty";
+    }
     let type: number = frameTypes.headers;
     let set = endsStream ? flags.endStream : 0;
     for (; rest.length > payloadBytesMax; rest = rest.subarray(payloadBytesMax)) {
       this.add(type, set, streamId, rest.subarray(0, payloadBytesMax));
-      [type, set] = [frameTypes.continuation, 0];
+      type = frameTypes.continuation;
+      set = 0;
     }
     this.add(type, set | flags.endHeaders, streamId, rest);
   }

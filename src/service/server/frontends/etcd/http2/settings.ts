@@ -30,7 +30,8 @@ export const readSettings = (payload: Buffer): ClientSettings => {
   let windowBytes: number | undefined;
   let tableBytes = Number.POSITIVE_INFINITY;
   for (let at = 0; at < payload.length; at += settingBytes) {
-    const [id, value] = [payload.readUInt16BE(at), payload.readUInt32BE(at + 2)];
+    const id = payload.readUInt16BE(at);
+    const value = payload.readUInt32BE(at + 2);
     if (id === settingIds.headerTableSize) tableBytes = Math.min(tableBytes, value);
     if (id === settingIds.enablePush) demand(value <= 1, "protocol", "SETTINGS_ENABLE_PUSH is neither 0 nor 1");
     if (id === settingIds.maxFrameSize)

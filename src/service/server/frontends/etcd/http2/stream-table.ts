@@ -94,7 +94,8 @@ export class StreamTable implements StreamSite {
     this.#streams.delete(streamId);
     if (error === null) return;
     this.outbox.add(frameTypes.reset, 0, streamId, uint32Of(errorCodes[error]));
-    if (this.#reset.add(streamId).size > resetsRememberedMax) this.#reset.delete(this.#reset.values().next().value!);
+    this.#reset.add(streamId);
+    if (this.#reset.size > resetsRememberedMax) this.#reset.delete(this.#reset.values().next().value!);
   }
 
   onFields(block: FieldBlock): void {

@@ -73,7 +73,12 @@ export class Http2Stream implements Sender {
   onOver(action: () => void): void {
     const earlier = this.#onOver;
     if (this.isOver) action();
-    else this.#onOver = earlier === ignore ? action : () => void [earlier(), action()];
+    else if (earlier === ignore) this.#onOver = action;
+    else
+      this.#onOver = () => {
+        earlier();
+        action();
+      };
   }
 
   /** Stops granting credit. Data within the client's window still arrives. */
@@ -215,8 +220,11 @@ export class Http2Stream implements Sender {
     const onOver = this.#onOver;
     this.isOver = true;
     this.unsentBytes = 0;
-    this.#firstWrite = this.#lastWrite = null;
-    this.#onData = this.#onEnd = this.#onOver = ignore;
+    this.#firstWrite = null;
+    this.#lastWrite = null;
+    this.#onData = ignore;
+    this.#onEnd = ignore;
+    this.#onOver = ignore;
     this.connection.outbox.withdraw(this);
     onOver();
   }

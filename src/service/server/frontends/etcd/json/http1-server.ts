@@ -94,7 +94,9 @@ export class Http1Server {
   #onRequest(request: IncomingMessage, response: ServerResponse): void {
     const connection = this.#connections.get(request.socket);
     if (connection === undefined) return void request.socket.destroy();
-    if (connection.requests++ > pipelinedMax)
+    const earlierRequests = connection.requests;
+    connection.requests++;
+    if (earlierRequests > pipelinedMax)
       return void request.socket.destroy(new Error(`the client pipelined more than ${pipelinedMax} requests`));
     if (connection.role !== "caller") connection.role = request.method === "POST" ? "caller" : "prober";
     response.on("error", () => undefined);

@@ -139,7 +139,8 @@ export class JsonCall {
         pieces.add(last);
         const parts = ['{"result":', ...pieces.parts(), "}\n"];
         this.#call.hold(-heldBytes);
-        [pieces, heldBytes] = [null, 0];
+        pieces = null;
+        heldBytes = 0;
         // Some clients parse each HTTP chunk as one response.
         return [Buffer.concat(parts.map((part) => (typeof part === "string" ? Buffer.from(part) : part)))];
       },

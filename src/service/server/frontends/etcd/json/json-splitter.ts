@@ -85,9 +85,11 @@ export class JsonSplitter {
     if (byte === quote) this.#inString = true;
     else if (byte === closeBrace || byte === closeBracket) this.#depth--;
     else if (byte === openBrace || byte === openBracket || byte === comma) {
-      if (byte !== comma && ++this.#depth > depthMax)
+      if (byte !== comma) this.#depth++;
+      this.#values++;
+      if (this.#depth > depthMax)
         throw ownStatus("invalidArgument", `a request in JSON is nested at most ${depthMax} deep`);
-      if (++this.#values > valuesMax)
+      if (this.#values > valuesMax)
         throw ownStatus("invalidArgument", `a request in JSON has at most ${valuesMax} values`);
     }
   }

@@ -19,7 +19,8 @@ const closeMsMax = 500;
  * A planned stop goes on accepting the connections that wait in the kernel. Node takes one in each iteration of the
  * event loop, and those are slow on a busy machine. The time limit leaves half of the stop for the calls.
  */
-const [acceptsMax, acceptMsMax] = [512, 1_500];
+const acceptsMax = 512;
+const acceptMsMax = 1_500;
 /** Idle time after which TCP probes whether the client's machine still exists. */
 const keepAliveMs = 30_000;
 
@@ -72,7 +73,8 @@ export class EtcdListener {
 
   /** Stops listening, but first accepts the connections that wait in the kernel, which would otherwise be reset. */
   async drain(): Promise<void> {
-    const [untilMs, acceptedMax] = [performance.now() + acceptMsMax, this.#accepted + acceptsMax * this.#gates.length];
+    const untilMs = performance.now() + acceptMsMax;
+    const acceptedMax = this.#accepted + acceptsMax * this.#gates.length;
     for (let quiet = 0; quiet < 2 && this.#accepted < acceptedMax && performance.now() < untilMs; ) {
       const accepted = this.#accepted;
       await nextIteration();

@@ -44,7 +44,8 @@ export const decodeRequest = (codec: protobuf.Type, bytes: Buffer): object => {
   const reader = protobuf.Reader.create(bytes);
   let fields = 0;
   reader.tag = () => {
-    if (++fields <= requestFieldsMax) return protobuf.Reader.prototype.tag.call(reader);
+    fields++;
+    if (fields <= requestFieldsMax) return protobuf.Reader.prototype.tag.call(reader);
     throw codec.name === "TxnRequest" ? statusOfRefusal({ why: "too many operations" }) : tooManyFields;
   };
   return codec.decode(reader);

@@ -16,9 +16,13 @@ import { etcdStatus, ownStatus, statusOfRefusal, tooDeep } from "../statuses.ts"
 /** Fields are added only where they are set, which keeps log entries short and the store on its fast paths. */
 type Draft<T> = { -readonly [Field in keyof T]: T[Field] };
 
+/** In the order of etcd's enumeration `SortTarget`: a request gives the index. */
 const sortTargets = ["key", "version", "create", "mod", "value"] as const;
+/** In the order of etcd's enumeration `CompareResult`. */
 const relations = ["=", ">", "<", "!="] as const;
-const [unordered, descending] = [0, 2];
+// Values of etcd's enumeration `SortOrder`.
+const unordered = 0;
+const descending = 2;
 
 const invalidSort = etcdStatus("invalidArgument", "invalid sort option");
 const invalidCompare = ownStatus("invalidArgument", "a condition has an unknown target or result");
@@ -32,8 +36,10 @@ export const keysOf = ({
 }): Draft<Keys> => (range_end.length === 0 ? { key: bytesOf(key) } : { key: bytesOf(key), end: bytesOf(range_end) });
 
 const addFilters = (range: Draft<EtcdRange>, request: Decoded<"RangeRequest">): void => {
-  const [modMin, modMax] = [countOf(request.min_mod_revision), countOf(request.max_mod_revision)];
-  const [createMin, createMax] = [countOf(request.min_create_revision), countOf(request.max_create_revision)];
+  const modMin = countOf(request.min_mod_revision);
+  const modMax = countOf(request.max_mod_revision);
+  const createMin = countOf(request.min_create_revision);
+  const createMax = countOf(request.max_create_revision);
   if (modMin !== 0) range.modRevisionMin = modMin;
   if (createMin !== 0) range.createRevisionMin = createMin;
   if (modMax !== 0) range.modRevisionMax = modMax;
@@ -46,7 +52,8 @@ export const rangeOf = (request: Decoded<"RangeRequest">): Draft<EtcdRange> => {
   if (by === undefined || order < 0 || order > descending)
     throw request.key.length === 0 ? statusOfRefusal({ why: "empty key" }) : invalidSort;
   const range: Draft<EtcdRange> = keysOf(request);
-  const [revision, limit] = [countOf(request.revision), countOf(request.limit)];
+  const revision = countOf(request.revision);
+  const limit = countOf(request.limit);
   range.asArrays = true;
   if (revision !== 0) range.revision = revision;
   if (limit > 0) range.limit = limit;
@@ -73,7 +80,7 @@ export const putOf = (request: Decoded<"PutRequest">): EtcdPut => {
 export const deleteOf = (request: Decoded<"DeleteRangeRequest">): EtcdOperation =>
   request.prev_kv ? { kind: "delete", ...keysOf(request), previous: true } : { kind: "delete", ...keysOf(request) };
 
-/** For each target, its name in the store and the field with its operand. */
+/** In the order of etcd's enumeration `CompareTarget`: each target's name in the store, and the field with its operand. */
 const compareTargets = [
   ["version", "version"],
   ["create", "create_revision"],

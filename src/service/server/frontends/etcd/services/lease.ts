@@ -28,7 +28,9 @@ const keepAlive =
     let sent: Promise<void> = Promise.resolve();
     let count = 0;
     // Some clients use a stream for one renewal, and don't repeat it. So a planned stop waits for the first.
-    const unused = setTimeout(() => (call.isOpenEnded = true), firstRenewalMsMax).unref();
+    const unused = setTimeout(() => {
+      call.isOpenEnded = true;
+    }, firstRenewalMsMax).unref();
     call.onEnd(() => clearTimeout(unused));
     for await (const { ID } of requests) {
       clearTimeout(unused);
@@ -41,7 +43,8 @@ const keepAlive =
         // Repeating a renewal is harmless, so report an unknown outcome as a timeout, which clients retry.
         (error: unknown) => call.abort(statusOf(error) === outcomeUnknown ? timedOut : statusOf(error)),
       );
-      if (++count % renewalsMax === 0) await sent.then(() => output.drained());
+      count++;
+      if (count % renewalsMax === 0) await sent.then(() => output.drained());
     }
     await sent;
   };

@@ -61,7 +61,8 @@ export class WatchOutput {
       if (this.#call.isOver) return;
       const piece = pieces.shift()!;
       this.#call.hold(-bytesOfEvents(piece));
-      const [body, isLast] = [{ events: piece.map(eventOf) }, pieces.length === 0];
+      const body = { events: piece.map(eventOf) };
+      const isLast = pieces.length === 0;
       if (allowsFragments || isLast) this.#output.send({ ...head, ...body, fragment: !isLast });
       else this.#output.addPiece(body);
     }

@@ -35,7 +35,8 @@ interface Watch {
 /** In a response, this id stands for no watch, or for all of them. */
 const noWatch = -1;
 const largeEvents = 1_000;
-const [noPut, noDelete] = [0, 1];
+const noPut = 0;
+const noDelete = 1;
 
 const queryOf = (request: CreateRequest): ChangesQuery => {
   const { filters, start_revision: start } = request;
