@@ -64,9 +64,28 @@ const leftoversOf = (machine: NodeMachine): readonly string[] | undefined => {
     .filter((name) => !needed.includes(name));
 };
 
-/** When the replica next checks its quorum; undefined unless it leads. */
-const nextCheckOf = (machine: NodeMachine): number | undefined =>
-  [...machine.at("replica.log")!.timers.values()].find(({ name, armed }) => name === "quorum" && armed)?.due;
+/** When a timer of Raft is due; undefined unless it runs. */
+const dueOf = (machine: NodeMachine, timer: "quorum" | "heartbeat"): number | undefined =>
+  [...machine.at("replica.log")!.timers.values()].find(({ name, armed }) => name === timer && armed)?.due;
+
+/** A quorum check follows every third heartbeat. This adds one at each end of its period. */
+const heartbeatsMax = 5;
+
+/**
+ * Counts the steps that a replica takes while it keeps one leftover. The files of a transfer that has ended wait for the
+ * leader's next quorum check, so the steps before that check don't count, unless the check is overdue.
+ */
+const ageCounter = (first: NodeMachine): ((machine: NodeMachine) => number) => {
+  const check = dueOf(first, "quorum");
+  const heartbeats = new Set<number | undefined>();
+  let age = 0;
+  return (machine) => {
+    heartbeats.add(dueOf(machine, "heartbeat"));
+    const awaitsCheck = check !== undefined && check === dueOf(machine, "quorum") && heartbeats.size <= heartbeatsMax;
+    if (!awaitsCheck) age++;
+    return age;
+  };
+};
 
 const runs = runsOf(25, 1_000);
 
@@ -94,25 +113,33 @@ describe.each([
   it("removes the files that neither its state nor its snapshot needs", () => {
     let longest = 0;
     let inspected = 0;
-    for (const seed of fixedAndFreshSeeds(runs / 4)) {
-      // For each leftover, the steps that its replica has taken since. The files of a transfer that has ended wait for
-      // the leader's next check of its quorum, so the steps before that check don't count.
-      const ages = new Map<string, number>();
-      const firstChecks = new Map<string, number | undefined>();
-      const afterStep = (_event: number, node: number, machine: unknown): void => {
-        const leftovers = node < 3 ? leftoversOf(machine as NodeMachine) : undefined;
+    let leftoverCount = 0;
+    let quorumChecks = 0;
+    // Few runs have leftovers. In the first two, some wait for a quorum check.
+    for (const seed of [12, 22, ...fixedAndFreshSeeds(runs / 4)]) {
+      const counters = new Map<string, ReturnType<typeof ageCounter>>();
+      const nextChecks = new Map<number, number | undefined>();
+      const afterStep = (_event: number, node: number, contents: unknown): void => {
+        if (node >= 3) return;
+        const machine = contents as NodeMachine;
+        const nextCheck = dueOf(machine, "quorum");
+        if ((nextCheck ?? 0) > (nextChecks.get(node) ?? Infinity)) quorumChecks++;
+        nextChecks.set(node, nextCheck);
+        const leftovers = leftoversOf(machine);
         if (leftovers !== undefined) inspected++;
         for (const name of leftovers ?? []) {
           const key = `${node} ${name}`;
-          const check = nextCheckOf(machine as NodeMachine);
-          if (!firstChecks.has(key)) firstChecks.set(key, check);
-          if (check === undefined || check !== firstChecks.get(key)) ages.set(key, (ages.get(key) ?? 0) + 1);
+          if (!counters.has(key)) counters.set(key, ageCounter(machine));
+          longest = Math.max(longest, counters.get(key)!(machine));
         }
       };
       runOnce(prepared, searchedSource(seed), { afterStep });
-      longest = Math.max(longest, ...ages.values());
+      leftoverCount += counters.size;
     }
     expect(inspected).toBeGreaterThan(1_000);
+    expect(leftoverCount).toBeGreaterThan(5);
+    // Without quorum checks no stalled transfer would end, and its files would never count as leftovers.
+    expect(quorumChecks).toBeGreaterThan(20);
     // A file is removed in a later step, once the writes before it are durable.
     expect(longest).toBeLessThan(20);
   });
