@@ -10,7 +10,10 @@ interface Spare {
   bytes: number;
 }
 
-/** A write that has found no space: it needs about `bytes` more, for its file to reach `length`. */
+/**
+ * A write that has found no space: its file must reach `length`, for which it needed about `bytes` more at its first
+ * attempt. Retries get the same `Shortage`, so they are admitted to the reserve by the size of the whole write.
+ */
 export interface Shortage {
   readonly path: string;
   readonly length: number;

@@ -48,8 +48,8 @@ export const resumeAnswering = (s: Replica, io: ReplicaIO): void => {
 };
 
 /**
- * Resets the count of work when no input is waiting, since the work so far has then delayed nothing. If the count has
- * already reached the limit, `resumeAnswering` resets it instead.
+ * The budget of work keeps queries from delaying other input. So it starts afresh whenever no input is waiting. A budget
+ * that is used up stays so: the replica has then yielded, and `resumeAnswering` renews the budget.
  */
 export const resetWork = ({ schedule }: Replica): void => {
   if (schedule.work < stepWorkMax) schedule.work = 0;
