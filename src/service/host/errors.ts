@@ -37,6 +37,9 @@ export class LogCorruptError extends Error {
   }
 }
 
+/** A damaged file, and the sentence that describes its damage. */
+export type Finding = Pick<LogCorruptError, "file" | "finding">;
+
 /** The codes with which systems report a missing file, a bad sector, or a wrong checksum of the file system. */
 const unreadableCodes: ReadonlySet<unknown> = new Set(["ENOENT", "EIO", "EBADMSG", "EUCLEAN"]);
 

@@ -84,7 +84,13 @@ export type HostEvent =
    * Synced bytes are wrong or missing. The node repairs them: from a `copy` in its directory, from its `memory`, or from
    * its `peers`. A replica reports `none` if it can't repair them, and then fails.
    */
-  | { readonly kind: "disk damaged"; readonly finding: string; readonly source: "copy" | "memory" | "peers" | "none" }
+  | {
+      readonly kind: "disk damaged";
+      readonly finding: string;
+      /** The path of the damaged file. */
+      readonly file?: string;
+      readonly source: "copy" | "memory" | "peers" | "none";
+    }
   | { readonly kind: "disk stuck"; readonly forMs: number }
   | { readonly kind: "disk recovered" }
   | { readonly kind: "space low"; readonly cause: Error }

@@ -82,7 +82,7 @@ export class ReplicaProcesses {
     // Detached into its own process group, since Ctrl-C must reach only this process, which then stops the replicas
     // cleanly. The pipe to standard input closes when this process dies, even by SIGKILL, and then the replica stops
     // too.
-    const args = [command, "serve", "--stop-on-stdin-end", "--config", this.#files.get(id)!];
+    const args = [command, "serve", "--stop-on-stdin-end", "--omit-routine-lines", "--config", this.#files.get(id)!];
     const child = startProgram(
       process.execPath,
       [...nodeOptionsFor(this.#files.get(id)!), ...args],

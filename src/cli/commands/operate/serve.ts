@@ -1,5 +1,5 @@
 import { closeSync, openSync } from "node:fs";
-import type { Command } from "commander";
+import { type Command, Option } from "commander";
 import { shellWord } from "../../../service/host/shell-word.ts";
 import { ReplicaServer, type ReplicaServerOptions, readReplicaConfiguration } from "../../../service/server/index.ts";
 import { logEventsOf, writeLine } from "../../../service/server/log/log-line.ts";
@@ -18,6 +18,8 @@ import { startCommandOf } from "./start-command.ts";
 export interface ServeFlags {
   readonly config: string;
   readonly stopOnStdinEnd?: boolean;
+  /** For `quorate up`, whose replicas share one terminal. */
+  readonly omitRoutineLines?: boolean;
   readonly bootstrap?: boolean;
   readonly retention?: string;
 }
@@ -47,6 +49,7 @@ const logFailure = (thrown: unknown): number => {
 const runReplica = async (
   options: Pick<ReplicaServerOptions, "configuration" | "service" | "start" | "founds">,
   stop: StopRequest,
+  omitsRoutine: boolean,
   onStart: (server: ReplicaServer) => void,
 ): Promise<number> => {
   const { configuration } = options;
@@ -60,12 +63,13 @@ const runReplica = async (
     const server = await ReplicaServer.start({
       ...options,
       signal: starting.signal,
-      onEvent: logEventsOf(configuration.member),
+      onEvent: logEventsOf(configuration.member, omitsRoutine),
       onFailure,
     });
-    print(
-      `replica ${configuration.member} of ${configuration.cluster} serves clients at ${addressText(server.clientAddress)}\n`,
-    );
+    if (!omitsRoutine)
+      print(
+        `replica ${configuration.member} of ${configuration.cluster} serves clients at ${addressText(server.clientAddress)}\n`,
+      );
     onStart(server);
     // The exit code tells a supervisor whether a restart can help.
     const exitCode = await Promise.race([stop.received.then(() => 0), failed.then(logFailure)]);
@@ -80,7 +84,7 @@ const runReplica = async (
 
 /** `quorate serve`: runs one replica until it receives a request to stop. */
 export const serve = async (flags: ServeFlags): Promise<number> => {
-  const { config, retention, bootstrap = false, stopOnStdinEnd = false } = flags;
+  const { config, retention, bootstrap = false, stopOnStdinEnd = false, omitRoutineLines = false } = flags;
   using stop = new StopRequest(["SIGINT", "SIGTERM"]);
   if (stopOnStdinEnd) stop.watchInput();
   const hadTerminal = process.stdin.isTTY || process.stdout.isTTY;
@@ -101,7 +105,7 @@ export const serve = async (flags: ServeFlags): Promise<number> => {
     // If the reader of the output exits first, the replica must still stop cleanly.
     for (const stream of [process.stdout, process.stderr])
       stream.removeAllListeners("error").on("error", () => undefined);
-    return await runReplica({ configuration, service, start, founds: bootstrap }, stop, (started) => {
+    return await runReplica({ configuration, service, start, founds: bootstrap }, stop, omitRoutineLines, (started) => {
       server = started;
       if (isReloadPending) onHangUp();
     });
@@ -127,6 +131,7 @@ export const declareServe = (command: Command, finish: Finish): void => {
     .option("--stop-on-stdin-end", "stop when standard input closes; for programs that start replicas")
     .option("--bootstrap", "start a new cluster without waiting for all voters; only once, on one replica")
     .addOption(retentionOption("overrides the file"))
+    .addOption(new Option("--omit-routine-lines").hideHelp())
     .addOption(deprecatedAlias("--found", "bootstrap"))
     .addHelpText("after", exitCodes())
     .action(async (flags) => finish(await serve(flags)));

@@ -5,7 +5,7 @@ it.each<[UpPhase, string, boolean]>([
   ["starting", "INFO  replica 0: is the leader in term 1", false],
   ["starting", "WARN  replica 0: waiting for replica 1", true],
   ["running", "INFO  replica 0: is the leader in term 2", true],
-  ["running", "INFO  replica 1: follows replica 0, the leader in term 2", false],
+
   ["running", "WARN  replica 1: lost the connection to replica 2: nothing arrived for 6.0 s", true],
   ["stopping", "WARN  replica 1: is no longer the leader of term 2", false],
   ["stopping", "ERROR quorate: cannot write.", true],

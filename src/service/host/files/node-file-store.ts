@@ -2,7 +2,7 @@ import { basename, join } from "node:path";
 import { crc32 } from "node:zlib";
 import type { FileDamage, FileStore } from "../../../model/files/file-store.ts";
 import { extended, type GrowingBytes, noBytes } from "../../../model/files/growing-bytes.ts";
-import { damageIn, LogCorruptError } from "../errors.ts";
+import { damageIn, type Finding, LogCorruptError } from "../errors.ts";
 import { type FileExtent, wrongBlockText } from "../repair/verify-parts.ts";
 import { FullDiskWait } from "../wal/full-disk-wait.ts";
 import type { Files, LogFile, Reader } from "./files.ts";
@@ -31,7 +31,7 @@ export interface FileStoreOptions {
   /** Receives the damage that ends this incarnation. Called before `onFailure`. */
   readonly onDamage?: ((damage: FileDamage) => void) | undefined;
   /** Receives damage with which the node continues. */
-  readonly onFinding?: (finding: string) => void;
+  readonly onFinding?: (finding: Finding) => void;
   /** Must stop the node before it returns. */
   readonly onFailure: (error: Error) => void;
   /** Is notified of a full disk, and lends space from the reserve. Without it, a full disk is a failure. */
@@ -217,7 +217,7 @@ export class NodeFileStore implements FileStore {
   }
 
   reportDamage(name: string, offset: number): void {
-    this.#options.onFinding?.(new LogCorruptError(this.#pathOf(name), offset, wrongBlockText).finding!);
+    this.#options.onFinding?.(new LogCorruptError(this.#pathOf(name), offset, wrongBlockText));
   }
 
   damaged(name: string, offset: number): never {

@@ -1,7 +1,7 @@
 import { keptRecordsOf } from "../../../model/runtime/disk-loss.ts";
 import { type DirectoryIdentity, identify } from "../directory/directory-identity.ts";
 import { NeededFeatures } from "../directory/needed-features.ts";
-import type { LogCorruptError } from "../errors.ts";
+import type { Finding, LogCorruptError } from "../errors.ts";
 import type { Files } from "../files/files.ts";
 import type { NodeFileStore } from "../files/node-file-store.ts";
 import type { HostEvent, NodeHostOptions } from "../node-host-options.ts";
@@ -15,8 +15,8 @@ import { Superblock } from "./superblock.ts";
 
 type Source = Extract<HostEvent, { readonly kind: "disk damaged" }>["source"];
 
-export const reportDamage = ({ onEvent }: NodeHostOptions, source: Source, finding: string): void =>
-  onEvent?.({ kind: "disk damaged", finding, source });
+export const reportDamage = ({ onEvent }: NodeHostOptions, source: Source, { file, finding }: Finding): void =>
+  onEvent?.({ kind: "disk damaged", finding: finding!, file, source });
 
 /** A locked data directory, together with the parts that detect damage to its files and recover from it. */
 export class GuardedDirectory {
@@ -112,13 +112,14 @@ export class GuardedDirectory {
     if (paths.length === 0 && !this.#isCopyDamaged) return;
     this.#isCopyDamaged = !this.#superblock.isComplete || !this.#smallFiles.isComplete;
     this.#reportRewriting();
-    for (const path of paths) reportDamage(this.#options, "copy", `${path} is damaged or missing`);
+    for (const path of paths)
+      reportDamage(this.#options, "copy", { file: path, finding: `${path} is damaged or missing` });
   }
 
   #onLogDamage(error: LogCorruptError | null): void {
     this.#isLogDamaged = error !== null;
     this.#reportRewriting();
-    if (error !== null) reportDamage(this.#options, "memory", error.finding!);
+    if (error !== null) reportDamage(this.#options, "memory", error);
   }
 
   /** Call it before reporting a finding, since the listener of that event may ask for the status. */

@@ -3,7 +3,7 @@ import { applyFrame, type DiskImage, type Frame } from "../../../model/index.ts"
 import { type DiskLoss, type KeptRecords, lossRecord, worseLoss } from "../../../model/runtime/disk-loss.ts";
 import { bootsRecord, hostPath } from "../directory/host-records.ts";
 import type { NeededFeatures } from "../directory/needed-features.ts";
-import { damageIn } from "../errors.ts";
+import { damageIn, type Finding } from "../errors.ts";
 import type { Files } from "../files/files.ts";
 import type { NodeDiskSpace } from "../files/node-disk-space.ts";
 import { FullDiskWait } from "../wal/full-disk-wait.ts";
@@ -23,7 +23,7 @@ export interface LogGuardOptions extends Pick<RepairOptions, "isAlone"> {
   readonly needed: NeededFeatures;
   readonly kept: KeptRecords;
   /** Called if the node starts although some synced writes are lost. */
-  readonly onLoss: (finding: string) => void;
+  readonly onLoss: (finding: Finding) => void;
   /** Called for damage that the log finds later, and when all such damage is gone. */
   readonly onDamage: NonNullable<WriteAheadLogOptions["onDamage"]>;
 }
@@ -114,7 +114,8 @@ export class LogGuard {
     } catch (error) {
       const damage = damageIn(error, logOptions.directory);
       if (damage === null || !this.#canRepair) throw error;
-      onLoss(`${damage.finding}. The log and the files move to ${join(directory, setAsideName)}`);
+      const finding = `${damage.finding}. The log and the files move to ${join(directory, setAsideName)}`;
+      onLoss({ file: damage.file, finding });
     }
     // Continue the numbering, so that if the new segments are set aside too, they don't overwrite the old ones.
     const firstSequence = (superblock.synced?.sequence ?? 0) + 1;
@@ -139,7 +140,7 @@ export class LogGuard {
     else if (loss === null && this.#loss === null) superblock.replaceRecords(logged);
     if (loss?.kind === "certain") {
       if (!this.#canRepair) throw loss.error;
-      onLoss(loss.error.finding!);
+      onLoss(loss.error);
     }
     if (loss !== null) return this.#recordLoss(loss.kind);
     needed.markRepair(this.#loss === "certain");

@@ -16,5 +16,23 @@ export const remoteAddressOf = (socket: Remote & { readonly _parent?: Remote | n
 export const withAddress = (text: string, address: string | undefined): string =>
   address === undefined ? text : `${text} (from ${address})`;
 
-/** A client that connects again has another port, but its lines are repeats. */
-export const withoutPort = (text: string): string => text.replace(/:\d+\)$/, ")");
+/** The topic under which a line counts as a repeat. It leaves out the port, which changes whenever a client connects. */
+export const repeatTopic = (text: string, address: string | undefined): string =>
+  withAddress(text, address?.slice(0, address.lastIndexOf(":")));
+
+/** Why a connection was refused or closed. The message ends with the address of the connection's other end. */
+export class RemoteError extends Error {
+  readonly #why: string;
+  readonly #address: string | undefined;
+
+  constructor(why: string, address: string | undefined, options?: ErrorOptions) {
+    super(withAddress(why, address), options);
+    this.#why = why;
+    this.#address = address;
+  }
+
+  /** The parts of an error's message. Any other error has no address. */
+  static partsOf(error: Error): { readonly why: string; readonly address: string | undefined } {
+    return #why in error ? { why: error.#why, address: error.#address } : { why: error.message, address: undefined };
+  }
+}

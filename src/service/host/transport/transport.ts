@@ -12,7 +12,7 @@ import { type Introduction, introductionsOf, logged, type MemberOptions, withInt
 import { PeerDialer } from "./peer-dialer.ts";
 import { PeerListener } from "./peer-listener.ts";
 import { PeerSession, type TransportCounts } from "./peer-session.ts";
-import { remoteAddressOf, withAddress, withoutPort } from "./remote-address.ts";
+import { remoteAddressOf, repeatTopic } from "./remote-address.ts";
 import { RepeatSummary } from "./repeat-summary.ts";
 import type { TransportEvent, TransportOptions } from "./transport-options.ts";
 import { type Hello, introductionsChannel } from "./wire.ts";
@@ -218,7 +218,7 @@ export class Transport {
     if (lastingPeer !== null) this.#refusals.set(lastingPeer, error.message);
     const address = incoming && remoteAddressOf(incoming);
     const event = { kind: "connection refused", error, ...(address && { address }) } as const;
-    this.#reports.add(withoutPort(withAddress(error.message, address)), event);
+    this.#reports.add(repeatTopic(error.message, address), event);
     if (lastingPeer !== null) this.#dialer.backOff(lastingPeer);
     if (error.isByPeer && error.peer !== null) this.#options.directories.refusedBy(error.peer, error.reason);
   }

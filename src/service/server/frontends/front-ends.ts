@@ -19,7 +19,7 @@ const drainMsMax = 3_000;
 export interface FrontEndsOptions extends Omit<HttpGatewayOptions & EtcdEndpointOptions, "members" | "admission"> {
   /** The client addresses of the current members. */
   readonly endpoints: () => ReplicaReport["endpoints"];
-  readonly onSilent: (text: string) => void;
+  readonly onSilent: (text: string, address: string | undefined) => void;
 }
 
 /**

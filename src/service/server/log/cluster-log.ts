@@ -23,7 +23,7 @@ const membersText = ({ voters, learners }: Configuration): string =>
 /** Logs the changes of leaders, members and connections to peers. Call `tick` every `tickMs`. */
 export class ClusterLog {
   readonly #self: NodeId;
-  readonly #log: Pick<ReplicaLog, "note">;
+  readonly #log: Pick<ReplicaLog, "note" | "noteRoutine">;
   #view: ClusterView | null = null;
   #loggedMembers = "";
   readonly #connected = new Set<NodeId>();
@@ -37,7 +37,7 @@ export class ClusterLog {
   #tickedAtMs: number | null = null;
   #isRemoved = false;
 
-  constructor(self: NodeId, log: Pick<ReplicaLog, "note">) {
+  constructor(self: NodeId, log: Pick<ReplicaLog, "note" | "noteRoutine">) {
     this.#self = self;
     this.#log = log;
   }
@@ -91,17 +91,17 @@ export class ClusterLog {
   #onLeaderLost({ leader, term }: ClusterView): void {
     this.#checkPause();
     this.#leaderLostAtMs = performance.now();
-    const text =
-      leader === this.#self ? `is no longer the leader of term ${term}` : `lost its leader, replica ${leader}`;
-    this.#log.note("cluster", "warn", text, "leader");
+    if (leader === this.#self) this.#log.note("cluster", "warn", `is no longer the leader of term ${term}`, "leader");
+    else this.#log.noteRoutine("cluster", "warn", `lost its leader, replica ${leader}`, "leader");
   }
 
   #onLeader({ leader, term }: ClusterView): void {
     this.#checkPause();
     const lostAtMs = this.#leaderLostAtMs;
     const gap = lostAtMs === null ? "" : `, after ${durationText(performance.now() - lostAtMs)} without a leader`;
-    const text = leader === this.#self ? "is the leader" : `follows replica ${leader}, the leader`;
-    this.#log.note("cluster", "info", `${text} in term ${term}${gap}`, "leader");
+    const text = `the leader in term ${term}${gap}`;
+    if (leader === this.#self) this.#log.note("cluster", "info", `is ${text}`, "leader");
+    else this.#log.noteRoutine("cluster", "info", `follows replica ${leader}, ${text}`, "leader");
     this.#leaderLostAtMs = null;
     this.#outage = { ticks: 0, connectedTicks: 0, cause: "" };
     this.#isRemoved = false;
@@ -114,7 +114,7 @@ export class ClusterLog {
     this.#connected.add(peer);
     this.#lostAtMs.delete(peer);
     if (this.#isFounding) return;
-    this.#log.note("cluster", "info", `connected to replica ${peer}${gap}`, `peer ${peer}`);
+    this.#log.noteRoutine("cluster", "info", `connected to replica ${peer}${gap}`, `peer ${peer}`);
   }
 
   #onDisconnected(peer: NodeId, silentMs: number | undefined): void {
@@ -130,15 +130,17 @@ export class ClusterLog {
         `peer ${peer}`,
       );
     this.#lostAtMs.set(peer, performance.now() - (silentMs ?? 0));
-    const why = silentMs === undefined ? "it was closed" : `nothing arrived for ${durationText(silentMs)}`;
-    this.#log.note("cluster", "warn", `lost the connection to replica ${peer}: ${why}`, `peer ${peer}`);
+    const lost = `lost the connection to replica ${peer}`;
+    if (silentMs === undefined) this.#log.noteRoutine("cluster", "warn", `${lost}: it was closed`, `peer ${peer}`);
+    else this.#log.note("cluster", "warn", `${lost}: nothing arrived for ${durationText(silentMs)}`, `peer ${peer}`);
   }
 
   #logMembers(): void {
     const { configuration } = this.#view!;
     const text = membersText(configuration);
     if (text === this.#loggedMembers || isJoint(configuration) || configuration.voters.length === 0) return;
-    this.#log.note("cluster", "info", `the members are ${this.#loggedMembers && "now "}${text}`, "members");
+    if (this.#loggedMembers === "") this.#log.noteRoutine("cluster", "info", `the members are ${text}`, "members");
+    else this.#log.note("cluster", "info", `the members are now ${text}`, "members");
     this.#loggedMembers = text;
   }
 

@@ -14,8 +14,9 @@ export const writeLine = (level: LogLevel, text: string): void => {
 
 /** The `onEvent` of a replica that logs to stderr. */
 export const logEventsOf =
-  (member: NodeId) =>
+  (member: NodeId, omitsRoutine = false) =>
   (event: HostEvent | ReplicaEvent): void => {
+    if (omitsRoutine && event.kind === "notice" && event.isRoutine === true) return;
     const text = logText(event);
     if (text !== null) writeLine(eventLevel(event), `replica ${member}: ${text}`);
   };

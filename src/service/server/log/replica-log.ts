@@ -1,6 +1,6 @@
 import { isError } from "../../../model/plain/realm.ts";
 import type { HostEvent } from "../../host/index.ts";
-import { withoutPort } from "../../host/transport/remote-address.ts";
+import { RemoteError, repeatTopic, withAddress } from "../../host/transport/remote-address.ts";
 import { RepeatSummary } from "../../host/transport/repeat-summary.ts";
 import type { LogLevel, ReplicaEvent } from "../replica/replica-event.ts";
 import { safeLine } from "./safe-text.ts";
@@ -29,8 +29,10 @@ export type Note = (group: LogGroup, level: LogLevel, text: string, topic?: stri
 /** Null for an event that is rare, that the transport has summarized, or by which programs follow the replica's state. */
 const topicOf = (event: Event): readonly [LogGroup, string] | null => {
   switch (event.kind) {
-    case "client refused":
-      return ["connections", withoutPort(event.error.message)];
+    case "client refused": {
+      const { why, address } = RemoteError.partsOf(event.error);
+      return ["connections", repeatTopic(why, address)];
+    }
     case "certificates refused":
       return ["faults", event.error.message];
     case "machine failed":
@@ -47,7 +49,7 @@ const topicOf = (event: Event): readonly [LogGroup, string] | null => {
   }
 };
 
-/** The way of all events from a running replica to its `onEvent`. Summarizes repeats. */
+/** Passes all events of a running replica to its `onEvent`, and summarizes repeats. */
 export class ReplicaLog {
   readonly #onEvent: (event: Event) => void;
   readonly #groups = new Map<LogGroup, RepeatSummary<Event>>();
@@ -63,12 +65,26 @@ export class ReplicaLog {
     else this.#summaryOf(topic[0]).add(topic[1], event, count);
   };
 
-  readonly note: Note = (group, level, text, topic = withoutPort(text)) =>
+  readonly note: Note = (group, level, text, topic = text) =>
     this.#summaryOf(group).add(topic, { kind: "notice", level, text: safeLine(text) });
+
+  /** Like `note`, for a line that `quorate up` leaves out. */
+  readonly noteRoutine: Note = (group, level, text, topic = text) =>
+    this.#summaryOf(group).add(topic, { kind: "notice", level, text: safeLine(text), isRoutine: true });
+
+  /** Adds a line that ends with a client's address. Lines that differ only in the client's port are repeats. */
+  noteFrom(group: LogGroup, level: LogLevel, text: string, address: string | undefined): void {
+    this.note(group, level, withAddress(text, address), repeatTopic(text, address));
+  }
 
   /** Adds a line that is never summarized, because outsiders can't cause it or each one matters. */
   readonly record = (level: LogLevel, text: string): void =>
     this.#onEvent({ kind: "notice", level, text: safeLine(text) });
+
+  /** Like `record`, for a line that `quorate up` leaves out. */
+  recordRoutine(text: string): void {
+    this.#onEvent({ kind: "notice", level: "info", text: safeLine(text), isRoutine: true });
+  }
 
   /** Reports the repeats that have only been counted so far. */
   flush(): void {

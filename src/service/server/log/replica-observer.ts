@@ -35,7 +35,7 @@ export class ReplicaObserver {
   onStarting(restore: Restore | null): void {
     const { cluster, directory } = this.#configuration;
     const program = `quorate ${packageVersion}, Node ${process.versions.node}, process ${process.pid}`;
-    this.log.record("info", `starting: ${program}, cluster ${cluster}, data in ${directory}`);
+    this.log.recordRoutine(`starting: ${program}, cluster ${cluster}, data in ${directory}`);
     if (restore !== null)
       this.log.record(
         "info",
@@ -45,7 +45,7 @@ export class ReplicaObserver {
 
   onStarted(incarnation: number): void {
     if (this.#isStopped) return;
-    this.log.record("info", `started: this is start number ${incarnation + 1} on its data directory`);
+    this.log.recordRoutine(`started: this is start number ${incarnation + 1} on its data directory`);
     this.#timer = setInterval(() => this.#tick(), tickMs).unref();
   }
 

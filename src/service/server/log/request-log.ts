@@ -1,5 +1,5 @@
 import { refusalText } from "../../client/connection/refusal-text.ts";
-import { withAddress } from "../../host/transport/remote-address.ts";
+import { repeatTopic, withAddress } from "../../host/transport/remote-address.ts";
 import type { OperatorAction, Principal } from "../../replication/index.ts";
 import { durationText, listed, userText } from "./phrases.ts";
 import type { ReplicaLog } from "./replica-log.ts";
@@ -38,9 +38,9 @@ const routineRefusals: readonly (string | null)[] = ["not leader", "too early"];
 
 /** Logs the requests that an operator must know of. No line has a key, a value, a password or a token. */
 export class RequestLog {
-  readonly #log: Pick<ReplicaLog, "note" | "record">;
+  readonly #log: Pick<ReplicaLog, "note" | "noteFrom" | "record">;
 
-  constructor(log: Pick<ReplicaLog, "note" | "record">) {
+  constructor(log: Pick<ReplicaLog, "note" | "noteFrom" | "record">) {
     this.#log = log;
   }
 
@@ -48,13 +48,13 @@ export class RequestLog {
   onSlow(kind: string, ms: number, { principal, address }: Sender, outcome = ""): void {
     const request = `slow request: ${kind} of ${userText(principal)}`;
     const text = withAddress(`${request} took ${durationText(ms)}${outcome && ` and ended with ${outcome}`}`, address);
-    this.#log.note("slow requests", "warn", text, `${request} ${address?.replace(/\d+$/, "")}`);
+    this.#log.note("slow requests", "warn", text, repeatTopic(request, address));
   }
 
   /** `user` is null unless it exists, since an unknown name may be a password in the wrong field. */
   onFailedLogin(user: string | null, frontEnd: string, address: string | undefined): void {
     const why = user === null ? "no such user has a password" : `wrong password for user ${quoted(user)}`;
-    this.#log.note("logins", "warn", withAddress(`login failed (${frontEnd}): ${why}`, address));
+    this.#log.noteFrom("logins", "warn", `login failed (${frontEnd}): ${why}`, address);
   }
 
   /** An operator's request has ended. `refusal` is null if it succeeded. */
@@ -64,12 +64,12 @@ export class RequestLog {
     const request = `${userText(principal)} asked to ${what}`;
     if (refusal === null) return this.#log.record("info", withAddress(`${request}: done`, address));
     const outcome = refusal === "outcome unknown" ? "the outcome is unknown" : `refused: ${refusalText(refusal)}`;
-    this.#log.note("changes", "warn", withAddress(`${request}: ${outcome}`, address));
+    this.#log.noteFrom("changes", "warn", `${request}: ${outcome}`, address);
   }
 
   /** The leader knows only the user of such a call, so the replica that received it adds the address. */
   onEtcdChange(method: string, outcome: string, { principal, address }: Sender): void {
-    const text = withAddress(`etcd call ${method} of ${userText(principal)} ended with ${outcome}`, address);
-    this.#log.note("changes", outcome === "OK" ? "info" : "warn", text);
+    const text = `etcd call ${method} of ${userText(principal)} ended with ${outcome}`;
+    this.#log.noteFrom("changes", outcome === "OK" ? "info" : "warn", text, address);
   }
 }

@@ -15,8 +15,9 @@ const keysText = ({ key, end }: { readonly key: string; readonly end: string }):
 const changeText = (change: AccessChange): string | null => {
   switch (change.kind) {
     case "enable":
+      return "enabled access control";
     case "disable":
-      return `${change.kind}d access control`;
+      return "disabled access control";
     case "add user":
       return `added user ${quoted(change.user)}`;
     case "delete user":
@@ -36,8 +37,9 @@ const changeText = (change: AccessChange): string | null => {
     case "revoke permission":
       return `revoked the access of role ${quoted(change.role)} to ${keysText(change)}`;
     case "revoke certificate":
+      return `revoked the certificate with serial number ${quoted(change.serial)}`;
     case "reinstate certificate":
-      return `${change.kind.replace(" ", "d the ")} with serial number ${quoted(change.serial)}`;
+      return `reinstated the certificate with serial number ${quoted(change.serial)}`;
     case "keep token":
     case "renew token":
       return null;

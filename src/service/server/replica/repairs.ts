@@ -11,8 +11,7 @@ import type { ReplicaEvent } from "./replica-event.ts";
 const restartsMax = 10;
 const restartWindowMs = 60_000;
 
-/** A finding begins with the path of its file, and then names the byte. */
-const fileOf = (finding: string): string => finding.replace(/, byte \d+: .*/s, "");
+type Restart = Extract<ReplicaEvent, { kind: "restarts for repair" }>;
 
 /** What a replica remembers of damage across its incarnations within one process. */
 export class Repairs {
@@ -40,11 +39,12 @@ export class Repairs {
       if (!this.isUnfinished) this.#knownFiles.clear();
     }
     if (event.kind !== "disk damaged" && event.kind !== "restarts for repair") return true;
-    const isKnown = this.#knownFiles.has(fileOf(event.finding));
+    const file = event.file ?? event.finding;
+    const isKnown = this.#knownFiles.has(file);
     if (!isKnown) this.damageFound++;
     this.isUnfinished = true;
     if (event.kind === "disk damaged") return !isKnown || event.source === "none";
-    this.#knownFiles.add(fileOf(event.finding));
+    this.#knownFiles.add(file);
     return true;
   }
 
@@ -58,8 +58,8 @@ export class Repairs {
     return { ...next, onDamage };
   }
 
-  /** The damage that has ended an incarnation, if the next one may repair it; otherwise null. */
-  repairableIn(error: Error): string | null {
+  /** The event for an error that has ended an incarnation, if the next one may repair the damage; otherwise null. */
+  restartFor(error: Error): Restart | null {
     const damage = damageIn(error, this.#directory);
     // Restart only if the directory still has its identity. Without it, a single replica would start as a new, empty
     // cluster.
@@ -67,6 +67,8 @@ export class Repairs {
     const now = performance.now();
     this.#restartsAtMs = [...this.#restartsAtMs.filter((atMs) => now - atMs < restartWindowMs), now];
     if (damage === null || !isThere || this.#restartsAtMs.length > restartsMax) return null;
-    return damage === error ? damage.finding! : error.message;
+    // A failed read has no field for its file.
+    if (damage !== error) return { kind: "restarts for repair", finding: error.message };
+    return { kind: "restarts for repair", finding: damage.finding!, file: damage.file };
   }
 }

@@ -124,9 +124,9 @@ export class ReplicaServer implements AsyncDisposable {
       let isReady = false;
       let isDamaged = false;
       const onFailure = (error: Error): void => {
-        const finding = this.#closing === null ? this.#repairs.repairableIn(error) : null;
-        if (finding === null) return this.#fail(error);
-        this.#emit({ kind: "restarts for repair", finding });
+        const restart = this.#closing === null ? this.#repairs.restartFor(error) : null;
+        if (restart === null) return this.#fail(error);
+        this.#emit(restart);
         isDamaged = true;
         if (isReady) this.#restart();
       };
@@ -167,7 +167,7 @@ export class ReplicaServer implements AsyncDisposable {
     // A failure during the start is passed to `onFailure`, and also rejects the start.
     if (!(error instanceof LogCorruptError) || this.#hasFatalDamage) return;
     this.#hasFatalDamage = true;
-    this.#emit({ kind: "disk damaged", finding: error.finding!, source: "none" });
+    this.#emit({ kind: "disk damaged", finding: error.finding!, file: error.file, source: "none" });
   }
 
   #emit(event: HostEvent | ReplicaEvent): void {

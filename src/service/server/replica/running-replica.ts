@@ -99,7 +99,7 @@ export class RunningReplica {
       urlsOf: (id) => memberUrlsOf(id, configuration, members, this.#node.host.featuresOf(id)),
       metricsText: this.#pages.metrics,
       onRefused,
-      onSilent: (text) => this.#log.note("connections", "info", text),
+      onSilent: (text, address) => this.#log.noteFrom("connections", "info", text, address),
       onEvent: this.#log.emit,
     });
     this.#certificates = new CertificateMonitor(socketServer, () => memberRenewalText(configuration), this.#log.emit);
@@ -235,7 +235,7 @@ export class RunningReplica {
 
   async #close(): Promise<void> {
     const isPlanned = this.#node.isRunning && this.#observer.hasStarted;
-    if (isPlanned) this.#log.record("info", "stopping, as requested");
+    if (isPlanned) this.#log.recordRoutine("stopping, as requested");
     const drained = this.#node.isRunning ? this.#frontEnds.drain() : null;
     await Promise.all([this.#node.prepareStop(), drained?.then(() => this.#node.handOver())]);
     await this.#stopServing();

@@ -1,7 +1,7 @@
 import type { Socket } from "node:net";
 import type { Shape } from "../../../../model/index.ts";
 import { featureNames } from "../../../host/transport/features.ts";
-import { remoteAddressOf, withAddress } from "../../../host/transport/remote-address.ts";
+import { remoteAddressOf } from "../../../host/transport/remote-address.ts";
 import { supportsProtocol } from "../../../host/transport/wire.ts";
 import { type ClientHello, clientHelloShape, clientProtocol, requestShape } from "../../../wire/client-protocol.ts";
 import { FrameSocket } from "../../../wire/frame-socket.ts";
@@ -34,7 +34,7 @@ export interface NativeProtocolOptions {
   /** Validates the messages of clients in a cluster that uses PBFT instead of Raft. */
   readonly messages?: Shape | undefined;
   /** The connection of a client that had fallen silent was closed. That is not a refusal. */
-  readonly onSilent?: (text: string) => void;
+  readonly onSilent?: (text: string, address: string | undefined) => void;
 }
 
 export interface NativeConnectionOptions extends NativeProtocolOptions {
@@ -162,6 +162,6 @@ export class NativeConnection {
     // A client that crashed or disconnected was not refused.
     if (connection === null || !isDisconnect(error)) onRefused(error);
     else if ((error as NodeJS.ErrnoException).code === "ETIMEDOUT")
-      onSilent?.(withAddress(`closed the connection of a silent client: ${error.message}`, this.#caller.address));
+      onSilent?.(`closed the connection of a silent client: ${error.message}`, this.#caller.address);
   }
 }

@@ -4,7 +4,7 @@ import { setImmediate as nextIteration } from "node:timers/promises";
 import type { TLSSocket } from "node:tls";
 import { timerMs } from "../../../../host/timers/timer-limit.ts";
 import { handshakeFailureText } from "../../../../host/transport/handshake-failure.ts";
-import { remoteAddressOf, withAddress } from "../../../../host/transport/remote-address.ts";
+import { RemoteError, remoteAddressOf } from "../../../../host/transport/remote-address.ts";
 import { etcdAddressesOf } from "../../../config/etcd-configuration.ts";
 import type { ReplicaConfiguration } from "../../../config/replica-configuration.ts";
 import { type ClientLimits, defaultClientLimits } from "../../client-limits.ts";
@@ -98,7 +98,7 @@ export class EtcdListener {
 
   /** Reports that a connection, or `count` of its requests, was ended for an error or a limit. */
   report(socket: Socket, why: string, count?: number): void {
-    this.#refuse(withAddress(why, remoteAddressOf(socket)), count);
+    this.#refuse(why, remoteAddressOf(socket), count);
   }
 
   /** Resolves when all connections have ended. */
@@ -118,7 +118,10 @@ export class EtcdListener {
       // etcdctl connects to every endpoint, and exits once the first has answered.
       ignoresHangUps: true,
       onConnection: (socket) => this.#accept(socket),
-      onRefused: (error, count) => this.#refuse(error.message, count),
+      onRefused: (error, count) => {
+        const { why, address } = RemoteError.partsOf(error);
+        this.#refuse(why, address, count);
+      },
     });
   }
 
@@ -152,7 +155,7 @@ export class EtcdListener {
     });
   }
 
-  #refuse(why: string, count?: number): void {
-    this.#options.onRefused(new Error(`on the etcd address: ${why}`), count);
+  #refuse(why: string, address: string | undefined, count?: number): void {
+    this.#options.onRefused(new RemoteError(`on the etcd address: ${why}`, address), count);
   }
 }
