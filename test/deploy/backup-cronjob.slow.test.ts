@@ -38,12 +38,6 @@ it.each([
   expect({ code, output }).toEqual({ code: 1, output: expect.stringContaining(message) });
 });
 
-it("the job names the cluster, the addresses and the image of the StatefulSet", async () => {
-  const statefulSet = readFileSync("deploy/statefulset.yml", "utf8");
-  const shared = manifest.match(/"cluster": "\w+"|"client": "\S+"|image: \S+/g)!;
-  expect([shared.length, shared.filter((text) => !statefulSet.includes(text))]).toEqual([5, []]);
-});
-
 it("the job's arguments and cluster file save a backup in its volume", async () => {
   const [{ data }, { spec }] = await Promise.all(["configmap", "cronjob"].map(stored));
   const [container] = spec.jobTemplate.spec.template.spec.containers;

@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { runInNewContext } from "node:vm";
 import { describe, expect, it } from "vitest";
+import { constantIn } from "./constant-in.ts";
 
 // Checks that each constant in docs/reference/limits.md exists in the stated file with the stated value.
 
@@ -12,14 +12,6 @@ const rows = [...page.matchAll(/^\| .+ \| ([\d,]+) \| .+ \| `(\w+)` in `(src\/[\
   ([, value = "", name = "", file = ""]) => ({ name, value: Number(value.replaceAll(",", "")), file }),
 );
 
-/** Evaluates a numeric constant or field in a source text. Returns undefined if the name isn't found. */
-const valueIn = (source: string, name: string): number | undefined => {
-  const written = new RegExp(`\\b${name}(?:: number =| =|:) ([\\dx_*+<-][\\dx_ *+<-]*?)(?:[;,]| \\})`).exec(
-    source,
-  )?.[1];
-  return written === undefined ? undefined : (runInNewContext(written) as number);
-};
-
 describe("the page of limits", () => {
   it("lists each constant of a file once", () => {
     expect(rows.length).toBeGreaterThan(10);
@@ -28,12 +20,12 @@ describe("the page of limits", () => {
   });
 
   it.each(rows)("$name is $value in $file", ({ name, value, file }) => {
-    expect(valueIn(readFileSync(join(root, file), "utf8"), name)).toBe(value);
+    expect(constantIn(readFileSync(join(root, file), "utf8"), name)).toBe(value);
   });
 
   it("the source scan evaluates constants and detects a missing one", () => {
-    expect(valueIn("const otherMax = 5;\n", "goneMax")).toBeUndefined();
-    expect(valueIn("export const thereMax: number = 2 * 1_024;\n", "thereMax")).toBe(2_048);
-    expect(valueIn("const limits = { otherMax: 5, thereMax: 1_024 };\n", "thereMax")).toBe(1_024);
+    expect(constantIn("const otherMax = 5;\n", "goneMax")).toBeUndefined();
+    expect(constantIn("export const thereMax: number = 2 * 1_024;\n", "thereMax")).toBe(2_048);
+    expect(constantIn("const limits = { otherMax: 5, thereMax: 1_024 };\n", "thereMax")).toBe(1_024);
   });
 });
