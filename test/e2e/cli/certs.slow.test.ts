@@ -1,4 +1,6 @@
-import { rmSync } from "node:fs";
+import { X509Certificate } from "node:crypto";
+import { readFileSync, rmSync } from "node:fs";
+import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { quorateHere, scratchFolder } from "./command.ts";
 import { changedSince, contentOf } from "./folder-content.ts";
@@ -10,16 +12,19 @@ const certsInFolder = () => {
   return async (line: string) => {
     const before = contentOf(folder);
     const finished = await quorateHere(["certs", folder, ...line.split(" ")]);
-    return { ...finished, written: [...new Set(changedSince(before, folder).map((name) => name.slice(0, -4)))] };
+    const read = (name: string) => new X509Certificate(readFileSync(join(folder, `${name}.crt`)));
+    return { ...finished, read, written: [...new Set(changedSince(before, folder).map((name) => name.slice(0, -4)))] };
   };
 };
 
 const members = ["member-0", "member-1", "member-2"];
 
 it("in a new folder, the members have a default although a client is named", async () => {
-  const { written, stdout } = await certsInFolder()("--cluster orders --clients web");
+  const { written, stdout, read } = await certsInFolder()("--cluster orders --clients web");
   expect(written).toEqual(["authority", "client-web", ...members]);
   expect(stdout).toContain("The certificate authority is new");
+  const daysOf = (name: string): number => Math.round((Date.parse(read(name).validTo) - Date.now()) / 86_400_000);
+  expect(["member-0", "client-web", "authority"].map(daysOf)).toEqual([365, 365, 3_650]);
 });
 
 it("in a used folder, only the named certificates are replaced, and the expiry of the others is shown", async () => {
@@ -51,9 +56,11 @@ it("the name of another cluster is refused", async () => {
   expect(await certs("--cluster ordres --members 0")).toMatchObject({ status: 64, written: [], stderr });
 });
 
-it("a new member without --hosts gets a warning if the other members have hosts", async () => {
+it("without --hosts, a renewed certificate keeps its hosts, and a new member gets localhost and a warning", async () => {
   const certs = certsInFolder();
   await certs("--cluster orders --hosts db1");
-  expect((await certs("--cluster orders --members 0")).stderr).toBe("");
+  const { stderr, read } = await certs("--cluster orders --members 0");
+  expect([stderr, read("member-0").subjectAltName]).toEqual(["", "URI:quorate://orders/member/0, DNS:db1"]);
   expect((await certs("--cluster orders --members 3")).stderr).toContain("replica 3 names only localhost");
+  expect(["localhost", "db1"].map((host) => read("member-3").checkHost(host))).toEqual(["localhost", undefined]);
 });

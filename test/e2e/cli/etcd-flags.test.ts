@@ -32,6 +32,7 @@ it("prints a configuration that loads for the flags of kubeadm's manifest", asyn
     admin: { port: 2381 },
     security: { certificateFile: join(folder, "member-1.crt") },
     retention: "off",
+    snapshotEvery: 10_000,
     etcd: {
       address: { host: "127.0.0.1" },
       moreAddresses: [{ host: "10.0.0.2" }],
@@ -44,6 +45,21 @@ it("prints a configuration that loads for the flags of kubeadm's manifest", asyn
   expect(stderr).not.toContain("adminNames");
   expect(stderr).toContain("No counterpart: --experimental-initial-corrupt-check.");
   expect(stderr).toContain("No counterpart: --peer-cert-file, --peer-client-cert-auth.");
+});
+
+it("translates the token, the quota, the election timeout and the files of TLS", async () => {
+  const { load } = await translate(`--initial-cluster-token=orders --quota-backend-bytes=5000 --election-timeout=2500
+    --listen-client-urls=https://127.0.0.1:2379 --cert-file=server.crt --key-file=server.key --client-crl-file=ca.crl`);
+  expect(load()).toMatchObject({
+    cluster: "orders",
+    quotaBytes: 5_000,
+    electionTimeoutMs: 2_500,
+    etcd: {
+      security: { certificateFile: resolve("server.crt"), keyFile: resolve("server.key") },
+      revocationListFile: resolve("ca.crl"),
+      clientCertificates: "optional",
+    },
+  });
 });
 
 it("reads etcd's variables, lets flags override them, and prints no secret", async () => {

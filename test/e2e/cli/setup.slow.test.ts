@@ -1,6 +1,6 @@
 import { X509Certificate } from "node:crypto";
-import { readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { mkdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { join, resolve } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { readCredentials } from "../../../src/service/host/tls/credentials.ts";
 import { configureReplica, readReplicaConfiguration } from "../../../src/service/server/index.ts";
@@ -80,6 +80,60 @@ describe("quorate setup create", () => {
   });
 
   it.each([
+    ["db1", "::", "/var/lib/quorate/data"],
+    ["10.0.0.1", "10.0.0.1", "/var/lib/quorate/data"],
+    ["127.0.0.2", "127.0.0.2", "data"],
+  ])(
+    "lets the replica on %s listen on %s with the usual ports, and keep its data in %s",
+    async (host, listens, data) => {
+      mkdirSync(inOrders());
+      const { stdout } = await setup(`create orders ${host} --etcd`);
+      const at = (port: number) => ({ host: listens, port });
+      expect(readReplicaConfiguration(fileOf(host))).toMatchObject({
+        cluster: "orders",
+        directory: resolve(inOrders("hosts", host), data),
+        members: [{ id: 0, peer: at(7600), client: at(7700) }],
+        admin: at(7800),
+        etcd: { address: at(2379) },
+        security: { kind: "tls" },
+      });
+      expect(stdout.includes("quorate serve --config")).toBe(host === "127.0.0.2");
+    },
+  );
+
+  it("gives the operator the cluster file and the backup a folder, and lists five hosts as JSON", async () => {
+    const hosts = ["db1", "db2", "db3", "db4", "db5"];
+    expect(JSON.parse((await setup(`create orders ${hosts.join(" ")} --json`)).stdout)).toEqual({
+      cluster: "orders",
+      clients: [inOrders("clients", "backup")],
+      hosts: hosts.map((host, id) => ({
+        id,
+        host,
+        peer: `${host}:7600`,
+        client: `${host}:7700`,
+        folder: inOrders("hosts", host),
+      })),
+    });
+    expect(readClusterFile(inOrders("cluster.json")).security).toMatchObject({
+      certificateFile: inOrders("certificates", "client-operator.crt"),
+    });
+    const backup = inOrders("clients", "backup");
+    expect(Object.keys(contentOf(backup))).toEqual([
+      "authority.crt",
+      "client-backup.crt",
+      "client-backup.key",
+      "cluster.json",
+    ]);
+    expect(readClusterFile(join(backup, "cluster.json")).security).toMatchObject({
+      keyFile: join(backup, "client-backup.key"),
+    });
+    for (const key of [join(backup, "client-backup.key"), inOrders("hosts", "db5", "member-4.key")])
+      expect(statSync(key).mode & 0o777).toBe(0o600);
+  });
+
+  it.each([
+    ["create orders db1 db2 db3 db4", "1, 3 or 5 hosts, not 4"],
+    ["create orders db1 db2 db3 db4 db5 db6 db7", "1, 3 or 5 hosts, not 7"],
     ["create db1 db2 db3", "1, 3 or 5 hosts, not 2"],
     ["create orders db1,db2,db3", "a word of its own"],
     ["create orders db1 db2 db3:7600", "without a port"],
@@ -118,7 +172,14 @@ describe("an existing setup", () => {
     expect(changedSince(before, inOrders()).filter((name) => !/member-3|hosts\/db4/.test(name))).toEqual([]);
     expect(peersOf("db4")).toEqual(["0 db1:7600", "1 db2:7600", "3 [::]:7600"]);
     const own = { member: 3, voters: [], quotaBytes: 1_000, adminNames: ["db4"], etcd: { url: "https://db4:2379" } };
-    expect(readReplicaConfiguration(fileOf("db4"))).toMatchObject(own);
+    expect(readReplicaConfiguration(fileOf("db4"))).toMatchObject({
+      ...own,
+      directory: resolve("/var/lib/quorate/data"),
+    });
+    expect(new X509Certificate(readFileSync(inOrders("hosts", "db4", "member-3.crt"))).checkHost("db4")).toBe("db4");
+    // Deleting the folder undoes the command, but the id may have been in use.
+    rmSync(inOrders("hosts", "db4"), { recursive: true });
+    expect(JSON.parse((await setup("add orders db4 --json")).stdout).hosts).toMatchObject([{ id: 4, host: "db4" }]);
   });
 
   it("gives a new replica the ports, loopback addresses and names that the operator has chosen", async () => {
@@ -145,12 +206,15 @@ describe("an existing setup", () => {
     setClusterMember(inOrders("cluster.json"), 3, "db4:7700");
     setClusterMember(inOrders("cluster.json"), 1, null);
     await quorateHere(["certs", inOrders("certificates"), "--cluster=orders", "--members=0", "--clients=web"]);
+    writeFileSync(inOrders("hosts", "db1", "quorate.service"), "edited");
     const stderr = expect.stringContaining("replica 1 is not a member");
     expect(await setup("update orders")).toMatchObject({ status: 0, stderr });
     expect(peersOf("db1")).toEqual(["0 [::]:7600", "2 db3:7600", "3 db4:7600"]);
     expect(readReplicaConfiguration(fileOf("db1")).quotaBytes).toBe(1_000);
     expect(readReplicaConfiguration(fileOf("db4")).voters).toEqual([0, 2, 3]);
     const files = contentOf(inOrders());
+    expect(files["hosts/db1/quorate.service"]).toBe("edited");
+    expect(files["hosts/db1/member-0.crt"]).toBe(files["certificates/member-0.crt"]);
     expect(files["hosts/db1/member-0.key"]).toBe(files["certificates/member-0.key"]);
     expect(files["clients/web/client-web.key"]).toBe(files["certificates/client-web.key"]);
     expect(readClusterFile(inOrders("clients", "backup", "cluster.json")).members.map(({ id }) => id)).toEqual([

@@ -1,10 +1,13 @@
+import { once } from "node:events";
 import { cpSync, readFileSync, writeFileSync } from "node:fs";
-import { dirname } from "node:path";
+import { dirname, join } from "node:path";
+import { connect } from "node:tls";
 import { describe, expect, it } from "vitest";
 import { KeyValueClient } from "../../../src/service/client/index.ts";
 import { issueCertificates, type Security } from "../../../src/service/host/index.ts";
 import { eventText, type ReplicaEvent } from "../../../src/service/server/index.ts";
 import { readClusterFile } from "../../../src/service/wire/index.ts";
+import { tlsOptionsOf } from "../../support/etcd-client.ts";
 import { eventually } from "../processes/replica-processes.ts";
 import { LocalReplicas } from "./local-replicas.ts";
 
@@ -37,6 +40,33 @@ describe("the certificate of a client", () => {
     cpSync(other, directory, { recursive: true });
     await restart(replicas);
     expect(await client.put("a", "3")).toBe(4);
+  });
+
+  it("the client and peer addresses accept TLS 1.3 only, also after the certificates were reloaded", async () => {
+    await using replicas = await LocalReplicas.start({ replicas: 1, open: false });
+    const server = replicas.servers.get(0)!;
+    const tls = tlsOptionsOf(filesOf(replicas.cluster.clusterFile));
+    const outcomes = () =>
+      Promise.all(
+        [server.clientAddress, server.peerAddress].map(async (address) => {
+          const socket = connect({ ...address, ...tls, maxVersion: "TLSv1.2" });
+          const outcome = await once(socket, "secureConnect").then(
+            () => "accepted",
+            ({ code }) => code,
+          );
+          socket.destroy();
+          return outcome;
+        }),
+      );
+    const refused = Array(2).fill("ERR_SSL_TLSV1_ALERT_PROTOCOL_VERSION");
+    expect(await outcomes()).toEqual(refused);
+    await issueCertificates({
+      directory: join(replicas.cluster.directory, "certificates"),
+      cluster: "test",
+      members: [0],
+    });
+    await server.reloadCertificates();
+    expect(await outcomes()).toEqual(refused);
   });
 
   it("a replica explains clients that look for another member at its address", async () => {

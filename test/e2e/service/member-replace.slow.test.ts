@@ -44,6 +44,7 @@ it("a wrong id or address is refused, and changes nothing", async () => {
     [`replace 2 3 ${free} --timeout 2`, `replica 3 does not answer at ${client}`],
     ["remove 1", "a majority of the voters would not be running"],
     [`add 3 --peer ${peer} --client ${client0}`, "is an address of replica 0, which is running"],
+    [`add 1 ${free}`, "replica 1 is already a member"],
     [`add 3 --peer ${peer} --client ${peer}`, "a port for each"],
     [`add 3 --peer ${peer} --client 127.0.0.1:77000`, "a port from 1 to 65535"],
     [`move 2 --peer ${peer0} --client ${client}`, "is an address of replica 0, which is running"],

@@ -41,6 +41,8 @@ describe("the certificates of a cluster on this machine", () => {
     const cluster = await clusterIn("valid");
     await issueFor(cluster, 31);
     expect(await renewLocalCertificates(cluster)).toBe(false);
+    await issueFor(cluster, 29);
+    expect(await renewLocalCertificates(cluster)).toBe(true);
     const { authorityKeyFile } = await issueFor(cluster, 29);
     rmSync(authorityKeyFile);
     expect(await renewLocalCertificates(cluster)).toBe(false);

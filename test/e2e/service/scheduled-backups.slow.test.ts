@@ -1,6 +1,17 @@
-import { copyFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import {
+  copyFileSync,
+  existsSync,
+  mkdirSync,
+  promises,
+  readdirSync,
+  readFileSync,
+  statSync,
+  truncateSync,
+  writeFileSync,
+} from "node:fs";
+import { syncBuiltinESMExports } from "node:module";
 import { basename, join } from "node:path";
-import { expect, it } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { reportBackup } from "../../../src/cli/commands/operate/snapshot/report-backup.ts";
 import { readReplicaConfiguration } from "../../../src/service/server/index.ts";
 import { addressText, readClusterFile } from "../../../src/service/wire/index.ts";
@@ -45,12 +56,48 @@ it("--keep deletes only the oldest backups of its own cluster", async () => {
   for (const [name, cluster] of Object.entries({ ...deleted, ...kept }))
     writeFileSync(join(folder, name), snapshotOf(cluster));
   writeFileSync(join(folder, "test-20180101T030000Z.snapshot"), "notes");
+  const startMs = Date.now() - 1_000;
   const { stdout, stderr } = await save(local, folder, "--keep", "2", "--json");
   const saved = JSON.parse(stdout) as { file: string; deleted: string[] };
   expect([stderr, saved.deleted.map((file) => basename(file))]).toEqual(["", Object.keys(deleted)]);
   const left = [...Object.keys(kept), "test-20180101T030000Z.snapshot", basename(saved.file)];
   expect(readdirSync(folder).sort()).toEqual(left.sort());
   expect(await quorateHere(["snapshot", "verify", saved.file])).toMatchObject({ status: 0 });
+  const namedMs = Date.parse(
+    basename(saved.file).replace(/^test-(\d{4})(\d\d)(\d\dT\d\d)(\d\d)(\d\dZ)\.snapshot$/, "$1-$2-$3:$4:$5"),
+  );
+  expect([namedMs >= startMs && namedMs <= Date.now(), statSync(saved.file).mode & 0o777]).toEqual([true, 0o600]);
+});
+
+it("--keep deletes a file that it can't read back, and only warns if no replica can be notified", async () => {
+  await using local = await LocalReplicas.start({ replicas: 1 });
+  const folder = folderIn(local);
+  const old = join(folder, "test-20200101T030000Z.snapshot");
+  writeFileSync(old, snapshotOf("test"));
+  const { rename } = promises;
+  const renaming = vi.spyOn(promises, "rename");
+  syncBuiltinESMExports();
+  onTestFinished(() => {
+    renaming.mockRestore();
+    syncBuiltinESMExports();
+  });
+  /** Makes a backup, and runs an action once its file has its final name. */
+  const saveAnd = (action: (file: string) => unknown) => {
+    renaming.mockImplementation(async (from, to) => {
+      await rename(from, to);
+      if (String(to).endsWith(".snapshot")) await action(String(to));
+    });
+    return save(local, folder, "--keep", "1");
+  };
+  const cut = await saveAnd((file) => truncateSync(file, statSync(file).size - 1));
+  expect(cut).toMatchObject({ status: 64, stderr: expect.stringContaining("is truncated") });
+  expect([readdirSync(folder), await backupSecondsOf(local, 0)]).toEqual([[basename(old)], 0]);
+  expect(await saveAnd(() => local.stopOne(0))).toMatchObject({
+    status: 0,
+    stdout: expect.stringContaining(`deleted ${old}\n`),
+    stderr: expect.stringContaining("no replica could be notified"),
+  });
+  expect([readdirSync(folder).length, existsSync(old)]).toEqual([1, false]);
 });
 
 it("a backup that fails deletes nothing, and only one that succeeds shows in the metrics of all replicas", async () => {
@@ -74,6 +121,10 @@ it("only an operator can report a backup", async () => {
     consistency: "linearizable",
     timeoutMs: 1,
   } as const;
+  expect(await save(local, folderIn(local), "--keep", "1")).toMatchObject({
+    status: 64,
+    stderr: expect.stringContaining("no snapshot was saved"),
+  });
   await reportBackup(options);
   expect(await backupSecondsOf(local, 0)).toBe(0);
   await reportBackup({ ...options, user: "root", password: "secret" });
@@ -112,4 +163,17 @@ it("a restore warns of another cluster's snapshot", async () => {
   writeFileSync(config, JSON.stringify({ ...own, cluster: "other", directory: "other" }));
   const stderr = expect.stringContaining('the snapshot is of cluster "test", not of "other"');
   expect(await quorateHere(["snapshot", "restore", file, "--config", config])).toMatchObject({ status: 0, stderr });
+});
+
+it("a restore refuses a replica that joins, and one directory for all replicas", async () => {
+  await using local = await LocalReplicas.start({ only: [] });
+  const { directory, replicaFiles } = local.cluster;
+  const restore = (...flags: string[]) => quorateHere(["snapshot", "restore", "unread", ...flags]);
+  const refused = (cause: string) => ({ status: 64, stderr: expect.stringContaining(cause) });
+  expect(await restore("--data", directory, "--directory", join(directory, "new"))).toMatchObject(
+    refused("cannot be used with"),
+  );
+  const config = replicaFiles.get(0)!;
+  writeFileSync(config, JSON.stringify({ ...JSON.parse(readFileSync(config, "utf8")), joins: true }));
+  expect(await restore("--config", config)).toMatchObject(refused('remove "joins"'));
 });

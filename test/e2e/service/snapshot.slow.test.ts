@@ -15,6 +15,7 @@ import { type AnyService, readReplicaConfiguration } from "../../../src/service/
 import { readMarks } from "../../../src/service/server/replica/restore-marker.ts";
 import { RestoredDirectory } from "../../../src/service/server/replica/restored-directory.ts";
 import { readClusterFile } from "../../../src/service/wire/index.ts";
+import { packageVersion } from "../../../src/service/wire/package-version.ts";
 import { filesWith } from "../../support/files-with.ts";
 import { quorateHere } from "../cli/command.ts";
 import { eventually } from "../processes/replica-processes.ts";
@@ -68,7 +69,12 @@ describe("the store", () => {
     await kv.put("k", "first");
     await kv.put("k", "saved");
     const before = await kv.list("k");
-    expect(await cluster.run("save")).toMatchObject(done);
+    const roles = () =>
+      [...cluster.local.servers.values()].map((server) => `${server.status().term} ${server.status().role}`);
+    const rolesBefore = roles();
+    const { member } = JSON.parse((await cluster.run("save", "--json")).stdout);
+    // A follower sends it. That is certain only if no election came between.
+    expect(rolesBefore.join() === roles().join() ? rolesBefore[member] : "follower").toContain("follower");
     expect(JSON.parse((await quorateHere(["snapshot", "verify", cluster.file, "--json"])).stdout)).toMatchObject({
       machine: "key-value store",
       revision: before[0]!.modRevision,
@@ -119,8 +125,18 @@ describe("the store", () => {
     await kv.put("k", "lost");
     await cluster.loseDisks();
     renameSync(`${directory}.new`, directory);
-    await cluster.restart();
+    const notices: string[] = [];
+    await cluster.local.startOne(0, { onEvent: (event) => event.kind === "notice" && notices.push(event.text) });
     expect(await textAt(kv, "k")).toBe("saved");
+    expect(notices).toEqual(
+      expect.arrayContaining([
+        expect.stringContaining(
+          `starting: quorate ${packageVersion}, Node ${process.versions.node}, process ${process.pid}, cluster test`,
+        ),
+        expect.stringMatching(/^its data comes from a restore or recovery, which proposes the revision \d{16}$/),
+        "started: this is start number 2 on its data directory",
+      ]),
+    );
   });
 
   it("is saved while the first member hangs, and without a majority only if a stale state will do", async () => {

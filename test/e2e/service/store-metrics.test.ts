@@ -6,12 +6,13 @@ import { addressText } from "../../../src/service/wire/index.ts";
 import { eventually } from "../processes/replica-processes.ts";
 import { LocalReplicas } from "./local-replicas.ts";
 
-it("metrics count revisions, history, leases, files and watches, and each gauge of the manual exists", async () => {
-  await using replicas = await LocalReplicas.start({ replicas: 1, etcd: "plain" });
+it("metrics count revisions, history, leases, files and watches, and each metric of the manual and of the alerts exists", async () => {
+  await using replicas = await LocalReplicas.start({ replicas: 1, open: false, etcd: "plain" });
   await using kv = await KeyValueClient.open({ cluster: replicas.cluster.clusterFile, timeoutMs: 120_000 });
   const { admin } = readReplicaConfiguration(replicas.cluster.replicaFiles.get(0)!);
+  const page = async (): Promise<string> => (await fetch(`http://${addressText(admin!)}/metrics`)).text();
   const metrics = async (): Promise<Record<string, number>> => {
-    const text = await (await fetch(`http://${addressText(admin!)}/metrics`)).text();
+    const text = await page();
     return Object.fromEntries(Array.from(text.matchAll(/^(\w+) (\S+)$/gm), ([, name, value]) => [name, Number(value)]));
   };
   const watching = (count: number) =>
@@ -35,4 +36,17 @@ it("metrics count revisions, history, leases, files and watches, and each gauge 
   const manual = readFileSync(new URL("../../../docs/reference/monitoring.md", import.meta.url), "utf8");
   const named = Array.from(manual.matchAll(/`((?:quorate|nodejs|process)_\w+)`/g), ([, name]) => name);
   expect(Object.keys(values)).toEqual(expect.arrayContaining(named));
+  // These include counters with labels, and histograms.
+  const text = await page();
+  const declared: readonly string[] = text.match(/(?<=^# TYPE )\w+/gm)!;
+  const [served] = readFileSync("docs/reference/metrics.md", "utf8").split("### Not served");
+  const used = [
+    ...served!.match(/(?<=^\| (?:`\w+`, )*`)\w+/gm)!,
+    ...readFileSync("deploy/alerts.yml", "utf8").match(/\bquorate_\w+/g)!,
+  ];
+  const onlyOnLinux =
+    process.platform === "linux" ? [] : ["process_virtual_memory_bytes", "process_open_fds", "process_max_fds"];
+  expect(used.filter((name) => ![...declared, ...onlyOnLinux].includes(name.replace(/_bucket$/, "")))).toEqual([]);
+  const bounds = text.match(/(?<=^quorate_sync_duration_seconds_bucket\{le=")[\d.]+/gm)!;
+  expect([bounds[0], bounds.at(-1)]).toEqual(["0.00025", "10"]);
 });

@@ -32,6 +32,14 @@ it("another topic passes during a flood, and so does the same topic after a quie
   expect(reports.map(({ event, count }) => `${event} ${count}`)).toEqual(["a 1", "b 1", "a 2", "again 1"]);
 });
 
+it("a topic is not forgotten before a quiet minute has passed", () => {
+  const { summary, reports } = summarizing(1);
+  summary.add("a", "first");
+  vi.advanceTimersByTime(60_000);
+  summary.add("a", "held");
+  expect(reports.map(({ event }) => event)).toEqual(["first"]);
+});
+
 it("ever new topics share one summary, which a flush reports", () => {
   const { summary, reports, total } = summarizing(1);
   for (let topic = 0; topic < 10_000; topic++) summary.add(`${topic}`, "event", 2);

@@ -30,6 +30,7 @@ describe("the admin pages", () => {
     "the admin pages answer health probes with the Host header %s",
     async (host) => {
       expect(await statusOf("/health/live", { host })).toBe(200);
+      expect(await statusOf("/health/ready", { host, origin: "http://page.example" })).toBe(200);
       expect(await statusOf("/health/ready", { host })).toBe(200);
     },
   );

@@ -4,6 +4,7 @@ import { raft } from "../../consensus/raft/raft.ts";
 import { RemoteError } from "../../host/transport/remote-address.ts";
 import { eventLevel, logText } from "../replica/event-text.ts";
 import { ClusterLog, tickMs } from "./cluster-log.ts";
+import { logEventsOf } from "./log-line.ts";
 import { markLines } from "./raft-observer.ts";
 import { ReplicaLog } from "./replica-log.ts";
 
@@ -74,9 +75,87 @@ it.each([
   expect(lines.filter((line) => line.startsWith("connected"))).toEqual(expected);
 });
 
-it("a change of voters that can't finish is logged once", () => {
+it("a replica reports after 5 s the members that it has never reached", () => {
+  const lines: string[] = [];
+  const cluster = new ClusterLog(0, new ReplicaLog((event) => lines.push(`${eventLevel(event)} ${logText(event)}`)));
+  cluster.onView({ term: 1, leader: 1, configuration });
+  cluster.onEvent({ kind: "session opened", peer: 1, session: 1, features: [] });
+  for (let second = 1; second <= 4; second++) cluster.tick();
+  expect(lines.splice(0)).toEqual([
+    "info the members are voters 0, 1, 2",
+    "info follows replica 1, the leader in term 1",
+    "info connected to replica 1",
+  ]);
+  cluster.tick();
+  expect(lines.splice(0)).toEqual(["warn has not reached replica 2 yet"]);
+  for (let second = 6; second <= 60; second++) cluster.tick();
+  expect(lines).toEqual([]);
+});
+
+it("a line is routine if every replica writes one like it for the same event", () => {
+  const shown: unknown[] = [];
+  const log = new ReplicaLog((event) => event.kind === "notice" && !event.isRoutine && shown.push(event.text));
+  const cluster = new ClusterLog(0, log);
+  cluster.onView({ term: 1, leader: 1, configuration });
+  cluster.onEvent({ kind: "session opened", peer: 1, session: 1, features: [] });
+  cluster.onEvent({ kind: "session ended", peer: 1, session: 1 });
+  cluster.onEvent({ kind: "session ended", peer: 2, session: 1, silentMs: 6_000 });
+  cluster.onView({ term: 1, leader: null, configuration });
+  cluster.onView({ term: 2, leader: 0, configuration });
+  cluster.onView({ term: 2, leader: null, configuration: configurationOf([0, 1]) });
+  cluster.tick();
+  expect(shown).toEqual([
+    "lost the connection to replica 2: nothing arrived for 6.0 s",
+    "is the leader in term 2, after 0 ms without a leader",
+    "is no longer the leader of term 2",
+    "the members are now voters 0, 1",
+  ]);
+});
+
+it("lines about the leader, about one peer and about a stalled disk are summarized after 50, but damage never", () => {
+  const { lines, log, cluster } = following();
+  log.flush();
+  for (let term = 2; term < 100; term++) {
+    cluster.onView({ term, leader: 1, configuration });
+    cluster.onEvent({ kind: "session ended", peer: 2, session: term });
+    log.emit({ kind: "disk stuck", forMs: term });
+    log.emit({ kind: "disk damaged", finding: "FINDING", source: "copy" });
+  }
+  const counts = ["follows", "lost the connection", "disk stalled", "DAMAGE"].map(
+    (text) => lines.filter((line) => line.includes(text)).length,
+  );
+  expect(counts).toEqual([50, 50, 50, 98]);
+});
+
+it.each([
+  ["steps down without a quorum", "warn steps down, because no majority has answered it"],
+  ["steps down because its disk is stuck", "warn steps down, because its disk has stalled"],
+  ["hands over because its disk is full", "warn gives up the leadership, because its disk is full"],
+  ["hands over because its files are damaged", "warn gives up the leadership, because its files are damaged"],
+  ["installs a snapshot", "info has received a snapshot from the leader, and installs it"],
+])("if Raft %s, the log says so", (mark, line) => {
+  const [level, text] = markLines.get(mark)!;
+  expect(`${level} ${text(null as never)}`).toBe(line);
+});
+
+it("a line on stderr has the time in UTC, the level, the replica and the text", () => {
+  using write = vi.spyOn(process.stderr, "write").mockReturnValue(true);
+  logEventsOf(2)({ kind: "notice", level: "warn", text: "TEXT", isRoutine: true });
+  logEventsOf(2, true)({ kind: "notice", level: "warn", text: "left out", isRoutine: true });
+  logEventsOf(2, true)({ kind: "notice", level: "error", text: "TEXT" });
+  expect(write.mock.calls.map(([line]) => line)).toEqual([
+    "1970-01-01T00:00:00.000Z WARN  replica 2: TEXT\n",
+    "1970-01-01T00:00:00.000Z ERROR replica 2: TEXT\n",
+  ]);
+});
+
+it("a change of voters that can't finish is logged once, after 5 s", () => {
   const { lines, cluster, run } = following();
   cluster.onView({ term: 1, leader: 1, configuration: { voters: [0, 2], votersOutgoing: [0, 1, 2], learners: [] } });
+  run(4_000);
+  expect(lines).toEqual([]);
+  run(1_000);
+  expect(lines).toHaveLength(1);
   run(60_000);
   expect(lines).toEqual([
     "warn the change from voters 0, 1, 2 to voters 0, 2 is unfinished: writes need a majority of both",

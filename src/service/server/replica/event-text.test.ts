@@ -26,6 +26,11 @@ it("each event has its level and its log line, and `eventText` omits those of no
     { kind: "disk stuck", forMs: 1_500.4 },
     { kind: "space low", cause: error },
     { kind: "space back" },
+    { kind: "certificates refused", error },
+    { kind: "access control without tls" },
+    { kind: "restarts for repair", finding },
+    { kind: "disk damaged", finding, source: "none" },
+    { kind: "entries lost", peer },
     { kind: "diverged", peer, index: 70 },
   ];
   const text = events.map((event) => `[${event.kind}] ${eventLevel(event)} ${logText(event)}\n`).join("");
