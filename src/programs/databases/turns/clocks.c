@@ -9,10 +9,11 @@
 
 // SplitMix64.
 uint64_t draw(void) {
-  uint64_t bits = world->random += 0x9e3779b97f4a7c15;
-  bits = (bits ^ bits >> 30) * 0xbf58476d1ce4e5b9;
-  bits = (bits ^ bits >> 27) * 0x94d049bb133111eb;
-  return bits ^ bits >> 31;
+  world->random += 0x9e3779b97f4a7c15;
+  uint64_t bits = world->random;
+  bits = (bits ^ (bits >> 30)) * 0xbf58476d1ce4e5b9;
+  bits = (bits ^ (bits >> 27)) * 0x94d049bb133111eb;
+  return bits ^ (bits >> 31);
 }
 
 enum { LEAD_US_MAX = 10000 };
@@ -23,15 +24,17 @@ REPLACED int clock_gettime(clockid_t clock, struct timespec *time) {
   if (!self) return REAL(clock_gettime)(clock, time);
   bool is_coarse = clock == CLOCK_MONOTONIC_COARSE || clock == CLOCK_REALTIME_COARSE;
   if (!is_coarse && world->now_us < world->told_us + LEAD_US_MAX) world->now_us++;
-  int64_t us = world->now_us + (clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE ? world->wall_offset_us : 0);
-  *time = (struct timespec){us / 1000000, us % 1000000 * 1000};
+  bool is_wall_clock = clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE;
+  int64_t us = world->now_us;
+  if (is_wall_clock) us += world->wall_offset_us;
+  *time = (struct timespec){.tv_sec = us / US_PER_SECOND, .tv_nsec = us % US_PER_SECOND * 1000};
   return 0;
 }
 
 REPLACED int gettimeofday(struct timeval *time, void *zone) {
   struct timespec exact;
   clock_gettime(CLOCK_REALTIME, &exact);
-  *time = (struct timeval){exact.tv_sec, exact.tv_nsec / 1000};
+  *time = (struct timeval){.tv_sec = exact.tv_sec, .tv_usec = exact.tv_nsec / 1000};
   if (zone) memset(zone, 0, sizeof(struct timezone));
   return 0;
 }
@@ -46,7 +49,7 @@ REPLACED time_t time(time_t *out) {
 REPLACED int setitimer(__itimer_which_t which, const struct itimerval *timer, struct itimerval *old) {
   if (!self) return REAL(setitimer)(which, timer, old);
   require(which == ITIMER_REAL && !old && !timerisset(&timer->it_interval), "this kind of timer is not simulated");
-  int64_t us = timer->it_value.tv_sec * 1000000 + timer->it_value.tv_usec;
+  int64_t us = timer->it_value.tv_sec * US_PER_SECOND + timer->it_value.tv_usec;
   self->alarm_us = us == 0 ? NEVER : world->now_us + us;
   return 0;
 }
@@ -59,34 +62,43 @@ REPLACED ssize_t getrandom(void *bytes, size_t count, unsigned flags) {
 
 // OpenSSL and libuuid mix further sources into their random bytes, such as the real id of the thread. To seed
 // OpenSSL would also take a third of the time of a start.
-REPLACED int RAND_bytes(unsigned char *bytes, int count) { return getrandom(bytes, count, 0) == count; }
+REPLACED int RAND_bytes(unsigned char *bytes, int count) {
+  ssize_t filled = getrandom(bytes, count, 0);
+  return filled == count;
+}
+
 REPLACED int RAND_status(void) { return 1; }
+
 REPLACED int RAND_poll(void) { return 1; }
+
 REPLACED void uuid_generate_random(unsigned char uuid[16]) {
   RAND_bytes(uuid, 16);
-  uuid[6] = (uuid[6] & 0x0f) | 0x40;
-  uuid[8] = (uuid[8] & 0x3f) | 0x80;
+  uuid[6] = (uuid[6] & 0x0f) | 0x40;  // version 4
+  uuid[8] = (uuid[8] & 0x3f) | 0x80;  // the variant of RFC 4122
 }
 
 // Version 1 counts units of 100 ns since 1582. Its other fields are random here.
 REPLACED void uuid_generate_time(unsigned char uuid[16]) {
   struct timeval now;
   gettimeofday(&now, NULL);
-  uint64_t units = (now.tv_sec * 1000000ULL + now.tv_usec) * 10 + 0x01b21dd213814000 + (1ULL << 60);
+  const uint64_t units_until_1970 = 0x01b21dd213814000;
+  const uint64_t version_1 = 1ULL << 60;
+  uint64_t us = (uint64_t)now.tv_sec * US_PER_SECOND + now.tv_usec;
+  uint64_t timestamp = us * 10 + units_until_1970 + version_1;
+  // The low 32 bits come first, then the middle 16, then the high 16.
   static const int shifts[] = {24, 16, 8, 0, 40, 32, 56, 48};
   uuid_generate_random(uuid);
-  for (int at = 0; at < 8; at++) uuid[at] = units >> shifts[at];
+  for (int at = 0; at < 8; at++) uuid[at] = timestamp >> shifts[at];
 }
 
-static ssize_t read_random(void *cookie, char *bytes, size_t count) {
-  (void)cookie;
-  return getrandom(bytes, count, 0);
-}
+static ssize_t read_random(void *cookie UNUSED, char *bytes, size_t count) { return getrandom(bytes, count, 0); }
 
 REPLACED FILE *fopen64(const char *path, const char *mode) {
-  if (self && strcmp(path, "/dev/urandom") == 0)
-    return fopencookie(NULL, "r", (cookie_io_functions_t){.read = read_random});
+  if (!self) return REAL(fopen64)(path, mode);
+  if (strcmp(path, "/dev/urandom") == 0) return fopencookie(NULL, "r", (cookie_io_functions_t){.read = read_random});
   // A server that finds a steady processor clock here would read that one.
-  return REAL(fopen64)(self && strcmp(path, "/proc/cpuinfo") == 0 ? "/dev/null" : path, mode);
+  if (strcmp(path, "/proc/cpuinfo") == 0) return REAL(fopen64)("/dev/null", mode);
+  return REAL(fopen64)(path, mode);
 }
+
 REPLACED FILE *fopen(const char *path, const char *mode) { return fopen64(path, mode); }

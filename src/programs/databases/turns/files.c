@@ -13,16 +13,21 @@ static DIR *open_folder(int parent, const char *name) {
   return fd < 0 ? NULL : fdopendir(fd);
 }
 
-static struct dirent *next_entry(DIR *folder) {
+static bool is_dot_entry(const char *name) { return strcmp(name, ".") == 0 || strcmp(name, "..") == 0; }
+
+// The name of the next entry, or null at the end.
+static const char *next_name(DIR *folder) {
   struct dirent *entry = readdir(folder);
-  while (entry && (strcmp(entry->d_name, ".") == 0 || strcmp(entry->d_name, "..") == 0)) entry = readdir(folder);
-  return entry;
+  while (entry && is_dot_entry(entry->d_name)) entry = readdir(folder);
+  return entry ? entry->d_name : NULL;
 }
 
 void remove_tree(int parent, const char *name) {
-  DIR *folder = unlinkat(parent, name, 0) == 0 ? NULL : open_folder(parent, name);
+  // This removes anything but a folder.
+  if (unlinkat(parent, name, 0) == 0) return;
+  DIR *folder = open_folder(parent, name);
   if (!folder) return;
-  for (struct dirent *entry; (entry = next_entry(folder));) remove_tree(dirfd(folder), entry->d_name);
+  for (const char *child = next_name(folder); child; child = next_name(folder)) remove_tree(dirfd(folder), child);
   closedir(folder);
   unlinkat(parent, name, AT_REMOVEDIR);
 }
@@ -33,37 +38,62 @@ static void copy_file(int from, int to, const char *name) {
   int target = openat(to, name, O_WRONLY | O_CREAT | O_NOFOLLOW, 0600);
   ssize_t copied = 1;
   while (copied > 0) copied = sendfile(target, source, NULL, 1 << 30);
-  require(copied == 0 && ftruncate(target, lseek(target, 0, SEEK_CUR)) == 0, name);
-  require(futimens(target, (struct timespec[2]){0}) == 0, name);
+  require(copied == 0, name);
+  off_t length = lseek(target, 0, SEEK_CUR);
+  if (ftruncate(target, length) != 0) fail(name);
+  if (futimens(target, (struct timespec[2]){0}) != 0) fail(name);
   close(source);
   close(target);
 }
 
-static void restore_entry(int from, int to, const char *name) {
+static bool is_unchanged_copy(int folder, const char *name) {
   struct stat facts;
-  if (fstatat(to, name, &facts, AT_SYMLINK_NOFOLLOW) == 0 && S_ISREG(facts.st_mode) && facts.st_mtime == 0) return;
-  require(fstatat(from, name, &facts, AT_SYMLINK_NOFOLLOW) == 0, name);
+  if (fstatat(folder, name, &facts, AT_SYMLINK_NOFOLLOW) != 0) return false;
+  return S_ISREG(facts.st_mode) && facts.st_mtime == 0;
+}
+
+static void restore_entry(int from, int to, const char *name) {
+  if (is_unchanged_copy(to, name)) return;
+  struct stat facts;
+  if (fstatat(from, name, &facts, AT_SYMLINK_NOFOLLOW) != 0) fail(name);
   if (S_ISDIR(facts.st_mode))
     restore_tree(from, to, name, name);
   else
     copy_file(from, to, name);
 }
 
+static int count_entries(DIR *folder) {
+  int count = 0;
+  for (const char *name = next_name(folder); name; name = next_name(folder)) count++;
+  rewinddir(folder);
+  return count;
+}
+
+// Removes the entries of `target` that `source` lacks. Knowing their count spares most folders the search.
+static void remove_surplus(DIR *source, DIR *target, int surplus_count) {
+  while (surplus_count > 0) {
+    const char *name = next_name(target);
+    if (!name) return;
+    bool is_in_source = faccessat(dirfd(source), name, F_OK, 0) == 0;
+    if (is_in_source) continue;
+    remove_tree(dirfd(target), name);
+    surplus_count--;
+  }
+}
+
 // Makes the second folder equal to the first one.
 void restore_tree(int from, int to, const char *from_name, const char *to_name) {
   mkdirat(to, to_name, 0700);
-  DIR *source = open_folder(from, from_name), *target = open_folder(to, to_name);
+  DIR *source = open_folder(from, from_name);
+  DIR *target = open_folder(to, to_name);
   require(source && target, to_name);
-  int surplus = 0;
-  for (struct dirent *entry; (entry = next_entry(source)); surplus--)
-    restore_entry(dirfd(source), dirfd(target), entry->d_name);
-  while (next_entry(target)) surplus++;
-  rewinddir(target);
-  for (struct dirent *entry; surplus > 0 && (entry = next_entry(target));) {
-    if (faccessat(dirfd(source), entry->d_name, F_OK, 0) == 0) continue;
-    remove_tree(dirfd(target), entry->d_name);
-    surplus--;
+  int source_count = 0;
+  for (const char *name = next_name(source); name; name = next_name(source)) {
+    restore_entry(dirfd(source), dirfd(target), name);
+    source_count++;
   }
+  int target_count = count_entries(target);
+  remove_surplus(source, target, target_count - source_count);
   closedir(source);
   closedir(target);
 }

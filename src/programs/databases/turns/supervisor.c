@@ -20,28 +20,67 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-enum { COMMANDS = 3, ANSWERS, LIBRARY };
-typedef enum { KEEP, RESTORE, START, KILL, SIGNAL, TICK, CONNECT, WRITE, END, CLOSE } CommandKind;
-typedef enum { IDLE, BUSY, DATA, ENDED, EXITED } AnswerKind;
+// The descriptors that `supervisor.ts` passes.
+enum { COMMANDS_FD = 3, ANSWERS_FD = 4, LIBRARY_FD = 5 };
 
-// Commands and answers are followed by `length` bytes.
+// `supervisor.ts` has the same numbers.
+typedef enum {
+  KEEP = 0,
+  RESTORE = 1,
+  START = 2,
+  KILL = 3,
+  SIGNAL = 4,
+  TICK = 5,
+  CONNECT = 6,
+  WRITE = 7,
+  END = 8,
+  CLOSE = 9,
+} CommandKind;
+typedef enum { IDLE = 0, BUSY = 1, DATA = 2, ENDED = 3, EXITED = 4 } AnswerKind;
+
 typedef struct {
-  int32_t kind, number, length, sync_us_max;
-  double now_us, wall_offset_us;
+  int32_t kind;
+  union {
+    uint32_t seed;          // START
+    int32_t signal_number;  // SIGNAL
+    int32_t connection_id;  // CONNECT, WRITE, END, CLOSE
+  };
+  int32_t length;  // of the bytes that follow
+  int32_t sync_us_max;
+  double now_us;
+  double wall_offset_us;
 } Command;
 
 typedef struct {
-  int fd;  // 0 if it is closed
-  bool ends;
-  char *unsent;
-  size_t sent, length;
+  int32_t kind;
+  union {
+    int32_t is_syncing;     // IDLE
+    int32_t connection_id;  // DATA, ENDED
+    int32_t wait_status;    // EXITED
+  };
+  int32_t length;  // of the bytes that follow
+} Answer;
+
+typedef struct {
+  int fd;        // 0 if it is closed
+  bool ends;     // the client has ended its side, and the server is yet to see that
+  char *unsent;  // the client's bytes. The server has got the first `sent` of these `length`.
+  size_t sent;
+  size_t length;
 } Connection;
+
+enum { HEARTBEAT_NS = 250000000 };
 
 World *world;
 _Thread_local Task *self;
 int turn_ended;
-static int heartbeat, connections_used, pidfds[TASKS_MAX];
+// A timerfd. While a turn lasts, each of its ticks becomes the answer BUSY.
+static int heartbeat;
+// By the index of the task; 0 until its first turn.
+static int pidfds[TASKS_MAX];
 static Connection connections[CONNECTIONS_MAX];
+// All later entries of `connections` are closed.
+static int connections_used;
 static struct sockaddr_un address = {.sun_family = AF_UNIX};
 static char *folder;
 static FILE *answers;
@@ -52,20 +91,31 @@ static void close_connection(Connection *connection) {
   *connection = (Connection){0};
 }
 
+static int *pidfd_of(const Task *task) { return &pidfds[task - world->tasks]; }
+
 static void close_pidfd(const Task *task) {
-  int *pidfd = &pidfds[task - world->tasks];
+  int *pidfd = pidfd_of(task);
   if (*pidfd != 0) close(*pidfd);
   *pidfd = 0;
 }
 
-// A process may lead a group with programs that it has started. Orphans become children of the supervisor.
+// A process may lead a group with programs that it has started.
+static void kill_with_group(pid_t real_pid) {
+  int result = kill(-real_pid, SIGKILL);
+  if (result != 0) kill(real_pid, SIGKILL);
+}
+
+// Orphans become children of the supervisor, so it can wait for every process.
 static void kill_server(void) {
   EACH_TASK {
-    if (task->real_pid > 0 && !task->has_exited && kill(-task->real_pid, SIGKILL) != 0) kill(task->real_pid, SIGKILL);
+    if (task->real_pid > 0 && !task->has_exited) kill_with_group(task->real_pid);
     close_pidfd(task);
   }
-  EACH_TASK if (task->real_pid > 0 && !task->is_thread) waitpid(task->real_pid, NULL, 0);
-  while (connections_used > 0) close_connection(&connections[--connections_used]);
+  EACH_TASK {
+    if (task->real_pid > 0 && !task->is_thread) waitpid(task->real_pid, NULL, 0);
+  }
+  for (int id = 0; id < connections_used; id++) close_connection(&connections[id]);
+  connections_used = 0;
   memset(world, 0, sizeof *world);
 }
 
@@ -79,15 +129,26 @@ _Noreturn void fail(const char *what) {
   dprintf(STDERR_FILENO, "quorate: %s (%s)\n", what, strerror(errno));
   if (!self && folder) clean_up();
   // The whole server must end, or the run would go on without one of its processes.
-  if (self) REAL(kill)(world->tasks->real_pid, SIGKILL);
+  if (self) REAL(kill)(first_task()->real_pid, SIGKILL);
   _exit(1);
 }
 
-static void answer(AnswerKind kind, int32_t number, const void *bytes, int32_t length) {
-  int32_t head[] = {(int32_t)kind, number, length};
-  bool is_written =
-      fwrite(head, sizeof head, 1, answers) == 1 && (length == 0 || fwrite(bytes, length, 1, answers) == 1);
-  if (!is_written || (kind <= BUSY && fflush(answers) != 0)) clean_up();
+// IDLE ends a command, and BUSY shows that real time passes. The other answers can wait in the buffer for one of these.
+static bool is_urgent(AnswerKind kind) { return kind == IDLE || kind == BUSY; }
+
+static void send_answer(Answer answer, const void *bytes) {
+  if (fwrite(&answer, sizeof answer, 1, answers) != 1) clean_up();
+  if (answer.length > 0) {
+    if (fwrite(bytes, answer.length, 1, answers) != 1) clean_up();
+  }
+  if (is_urgent(answer.kind)) {
+    if (fflush(answers) != 0) clean_up();
+  }
+}
+
+static void end_connection(int32_t id) {
+  close_connection(&connections[id]);
+  send_answer((Answer){.kind = ENDED, .connection_id = id}, NULL);
 }
 
 static void note_exit(pid_t pid) {
@@ -100,175 +161,305 @@ static void note_exit(pid_t pid) {
     else
       signal_process(task->parent_pid, SIGCHLD);
   }
-  if (pid != world->tasks->pid) return;
+  if (pid != first_task()->pid) return;
   int status = 0;
-  waitpid(world->tasks->real_pid, &status, 0);
-  world->tasks->pid = 0;
-  answer(EXITED, status, NULL, 0);
+  waitpid(first_task()->real_pid, &status, 0);
+  first_task()->pid = 0;
+  send_answer((Answer){.kind = EXITED, .wait_status = status}, NULL);
 }
 
-// Waits until the task ends its turn or exits. Meanwhile, quorate only ever closes the pipe.
+typedef enum { TURN_ENDED, PROCESS_EXITED } TurnEnd;
+
+static TurnEnd await_end_of_turn(int pidfd) {
+  enum { ON_TURN_ENDED, ON_EXIT, ON_HEARTBEAT, ON_COMMANDS, WATCHED_COUNT };
+  struct pollfd watched[WATCHED_COUNT] = {
+      [ON_TURN_ENDED] = {.fd = turn_ended, .events = POLLIN},
+      [ON_EXIT] = {.fd = pidfd, .events = POLLIN},
+      [ON_HEARTBEAT] = {.fd = heartbeat, .events = POLLIN},
+      [ON_COMMANDS] = {.fd = COMMANDS_FD, .events = POLLIN},
+  };
+  eventfd_t count;
+  while (true) {
+    if (poll(watched, WATCHED_COUNT, -1) < 0) clean_up();
+    // quorate sends no command during a turn, so it has closed the pipe.
+    if (watched[ON_COMMANDS].revents) clean_up();
+    if (watched[ON_HEARTBEAT].revents) {
+      if (eventfd_read(heartbeat, &count) == 0) send_answer((Answer){.kind = BUSY}, NULL);
+    }
+    if (watched[ON_TURN_ENDED].revents) {
+      eventfd_read(turn_ended, &count);
+      return TURN_ENDED;
+    }
+    if (watched[ON_EXIT].revents) return PROCESS_EXITED;
+  }
+}
+
+static void send_due_alarm(Task *task) {
+  if (task->alarm_us > world->now_us) return;
+  if (signal_process(task->pid, SIGALRM) == 0) task->alarm_us = NEVER;
+}
+
+// Returns once the task has ended its turn, or has exited.
 static void give_turn(Task *task) {
-  int *pidfd = &pidfds[task - world->tasks];
+  int *pidfd = pidfd_of(task);
   if (*pidfd == 0) *pidfd = (int)syscall(SYS_pidfd_open, task->real_pid, 0);
   require(*pidfd > 0, "pidfd_open, which needs Linux 5.3");
-  if (task->alarm_us <= world->now_us && signal_process(task->pid, SIGALRM) == 0) task->alarm_us = NEVER;
+  send_due_alarm(task);
   task->is_due = false;
   task->deadline_us = NEVER;
   pid_t pid = task->pid;
   atomic_store(&task->has_turn, 1);
   syscall(SYS_futex, &task->has_turn, FUTEX_WAKE, 1, NULL, NULL, 0);
-  struct pollfd fds[] = {{turn_ended, POLLIN, 0}, {*pidfd, POLLIN, 0}, {heartbeat, POLLIN, 0}, {COMMANDS, POLLIN, 0}};
-  for (eventfd_t count; !fds[0].revents && !fds[1].revents;) {
-    if (poll(fds, 4, -1) < 0 || fds[3].revents) clean_up();
-    if (fds[0].revents) eventfd_read(turn_ended, &count);
-    if (fds[2].revents && eventfd_read(heartbeat, &count) == 0) answer(BUSY, 0, NULL, 0);
-  }
-  if (!fds[0].revents)
+  TurnEnd end = await_end_of_turn(*pidfd);
+  bool has_thread_returned = task->pid == 0;
+  if (end == PROCESS_EXITED)
     note_exit(pid);
-  else if (task->pid == 0)
+  else if (has_thread_returned)
     close_pidfd(task);
   // A thread may have written to a pipe for which the first thread waits.
-  if (task->is_thread) world->tasks->is_due = true;
+  if (task->is_thread) first_task()->is_due = true;
 }
 
-static void wake_owner(int number) { (world->owners[number] ? world->owners[number] : world->tasks)->is_due = true; }
+// The first task accepts the connections.
+static void wake_owner(int32_t connection_id) {
+  Task *owner = world->owners[connection_id];
+  if (!owner) owner = first_task();
+  owner->is_due = true;
+}
 
+// Returns whether the server has got any bytes, or the end of them.
 static bool send_unsent(Connection *connection) {
+  bool has_sent = false;
   size_t left = connection->length - connection->sent;
-  ssize_t sent = left == 0 ? 0 : send(connection->fd, connection->unsent + connection->sent, left, MSG_NOSIGNAL);
-  if (sent > 0) connection->sent += sent;
-  if (connection->sent < connection->length) return sent > 0;
-  bool ends = connection->ends && shutdown(connection->fd, SHUT_WR) == 0;
-  connection->sent = connection->length = connection->ends = 0;
-  return sent > 0 || ends;
+  if (left > 0) {
+    ssize_t sent = send(connection->fd, connection->unsent + connection->sent, left, MSG_NOSIGNAL);
+    has_sent = sent > 0;
+    if (has_sent) connection->sent += sent;
+  }
+  if (connection->sent < connection->length) return has_sent;
+  connection->sent = 0;
+  connection->length = 0;
+  if (!connection->ends) return has_sent;
+  connection->ends = false;
+  int result = shutdown(connection->fd, SHUT_WR);
+  return has_sent || result == 0;
+}
+
+// Passes on what the server has written to a readable connection, or its end. Returns whether there were bytes.
+static bool receive(int32_t id) {
+  static char bytes[1 << 20];
+  ssize_t length = read(connections[id].fd, bytes, sizeof bytes);
+  if (length <= 0) {
+    end_connection(id);
+    return false;
+  }
+  send_answer((Answer){.kind = DATA, .connection_id = id, .length = (int32_t)length}, bytes);
+  return true;
 }
 
 // Moves bytes both ways, and returns whether any moved.
 static bool pump(void) {
-  static struct pollfd fds[CONNECTIONS_MAX];
-  static char bytes[1 << 20];
+  static struct pollfd watched[CONNECTIONS_MAX];
+  for (int id = 0; id < connections_used; id++) {
+    // `poll` ignores a negative descriptor.
+    int fd = connections[id].fd == 0 ? -1 : connections[id].fd;
+    watched[id] = (struct pollfd){.fd = fd, .events = POLLIN};
+  }
+  poll(watched, connections_used, 0);
   bool has_moved = false;
-  for (int at = 0; at < connections_used; at++)
-    fds[at] = (struct pollfd){connections[at].fd == 0 ? -1 : connections[at].fd, POLLIN, 0};
-  poll(fds, connections_used, 0);
-  for (int at = 0; at < connections_used; at++) {
-    bool has_sent = send_unsent(&connections[at]);
-    ssize_t length = fds[at].revents ? read(fds[at].fd, bytes, sizeof bytes) : -1;
-    if (length > 0)
-      answer(DATA, at, bytes, (int32_t)length);
-    else if (fds[at].revents)
-      answer(ENDED, at, NULL, 0), close_connection(&connections[at]);
+  for (int id = 0; id < connections_used; id++) {
+    bool has_sent = send_unsent(&connections[id]);
+    bool has_received = false;
+    if (watched[id].revents) has_received = receive(id);
+    if (!has_sent && !has_received) continue;
     // The owner may wait for room, which even a short read can make.
-    if (has_sent || length > 0) wake_owner(at), has_moved = true;
+    wake_owner(id);
+    has_moved = true;
   }
   return has_moved;
 }
 
 static int64_t due_us(const Task *task) {
   if (task->has_exited) return NEVER;
-  return task->is_due ? 0 : task->deadline_us < task->alarm_us ? task->deadline_us : task->alarm_us;
+  if (task->is_due) return 0;
+  return task->deadline_us < task->alarm_us ? task->deadline_us : task->alarm_us;
 }
 
-// Runs the server until all of it waits. The seed decides which of the due tasks goes first.
-static void settle(void) {
-  pump();
-  for (int count = 1; count > 0 || pump();) {
-    Task *due[TASKS_MAX];
-    count = 0;
-    EACH_TASK if (due_us(task) <= world->now_us) due[count++] = task;
-    if (count > 0) give_turn(due[count == 1 ? 0 : draw() % count]);
+// The seed decides which of the due tasks goes first. Returns null if none is due.
+static Task *draw_due_task(void) {
+  Task *due[TASKS_MAX];
+  int count = 0;
+  EACH_TASK {
+    if (due_us(task) > world->now_us) continue;
+    due[count] = task;
+    count++;
   }
+  if (count == 0) return NULL;
+  if (count == 1) return due[0];
+  return due[draw() % count];
+}
+
+static void run_due_tasks(void) {
+  for (Task *task = draw_due_task(); task; task = draw_due_task()) give_turn(task);
+}
+
+static void run_until_idle(void) {
+  pump();
+  bool has_moved = true;
+  while (has_moved) {
+    run_due_tasks();
+    has_moved = pump();
+  }
+}
+
+static void answer_idle(void) {
   int64_t next_us = NEVER;
   bool is_syncing = false;
   EACH_TASK {
     if (due_us(task) < next_us) next_us = due_us(task);
-    is_syncing |= task->is_syncing;
+    if (task->is_syncing) is_syncing = true;
   }
-  double times_us[] = {next_us == NEVER ? -1 : (double)next_us, (double)world->now_us};
-  answer(IDLE, is_syncing, times_us, sizeof times_us);
+  struct {
+    double next_us;  // -1 for never
+    double now_us;
+  } times = {next_us == NEVER ? -1 : (double)next_us, (double)world->now_us};
+  send_answer((Answer){.kind = IDLE, .is_syncing = is_syncing, .length = sizeof times}, &times);
 }
 
-static void open_connection(int32_t number) {
+// The connection begins with its id, which `accept4` takes off.
+static bool connect_to_server(int fd, int32_t id) {
+  if (connect(fd, (struct sockaddr *)&address, sizeof address) != 0) return false;
+  return write(fd, &id, sizeof id) > 0;
+}
+
+static void open_connection(int32_t id) {
   int fd = socket(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK, 0);
   require(fd > 0, "socket");
-  connections[number].fd = fd;
-  world->owners[number] = NULL;
-  if (number >= connections_used) connections_used = number + 1;
-  if (connect(fd, (struct sockaddr *)&address, sizeof address) == 0 && write(fd, &number, sizeof number) > 0) return;
+  connections[id].fd = fd;
+  world->owners[id] = NULL;
+  if (id >= connections_used) connections_used = id + 1;
+  bool is_connected = connect_to_server(fd, id);
+  if (is_connected) return;
   require(errno != EAGAIN, "too many connections wait to be accepted");
-  close_connection(&connections[number]);
-  answer(ENDED, number, NULL, 0);
+  end_connection(id);
 }
 
-static void read_command(void *into, size_t length) {
-  for (size_t done = 0; done < length;) {
-    ssize_t count = read(COMMANDS, (char *)into + done, length - done);
+static void read_from_commands(void *into, size_t length) {
+  size_t done = 0;
+  while (done < length) {
+    ssize_t count = read(COMMANDS_FD, (char *)into + done, length - done);
     if (count <= 0) clean_up();
     done += count;
   }
 }
 
-static void serve_connection(const Command *command) {
-  require(command->number >= 0 && command->number < CONNECTIONS_MAX, "too many connections");
-  Connection *connection = &connections[command->number];
-  if (command->kind == CONNECT) open_connection(command->number);
-  if (command->kind == END) connection->ends = true;
-  if (command->kind == CLOSE) close_connection(connection);
-  if (command->length > 0) {
-    char *unsent = realloc(connection->unsent, connection->length + command->length);
-    require(unsent != NULL, "realloc");
-    connection->unsent = unsent;
-    read_command(unsent + connection->length, command->length);
-    connection->length += command->length;
-  }
-  if (connection->fd == 0) close_connection(connection);
-  wake_owner(command->number);
+static void read_unsent(Connection *connection, size_t length) {
+  char *unsent = realloc(connection->unsent, connection->length + length);
+  require(unsent != NULL, "realloc");
+  connection->unsent = unsent;
+  read_from_commands(unsent + connection->length, length);
+  connection->length += length;
 }
 
-// Returns true in the new server.
-static bool serve(const Command *command) {
-  if (command->kind <= KILL) kill_server();
+static void serve_connection(const Command *command) {
+  int32_t id = command->connection_id;
+  require(id >= 0 && id < CONNECTIONS_MAX, "too many connections");
+  Connection *connection = &connections[id];
+  if (command->kind == CONNECT) open_connection(id);
+  if (command->kind == END) connection->ends = true;
+  if (command->kind == CLOSE) close_connection(connection);
+  if (command->length > 0) read_unsent(connection, command->length);
+  // If the connection is closed already, this drops what the command has added.
+  if (connection->fd == 0) close_connection(connection);
+  wake_owner(id);
+}
+
+static bool kills_server(CommandKind kind) { return kind == KEEP || kind == RESTORE || kind == START || kind == KILL; }
+
+static void set_time(const Command *command) {
   world->told_us = (int64_t)command->now_us;
   if (world->now_us < world->told_us) world->now_us = world->told_us;
   world->wall_offset_us = (int64_t)command->wall_offset_us;
   world->sync_us_max = command->sync_us_max;
-  if (command->kind == KEEP) require(rename("data", "template") == 0, "rename");
-  if (command->kind == RESTORE) restore_tree(AT_FDCWD, AT_FDCWD, "template", "data");
-  if (command->kind == SIGNAL) signal_process(world->tasks->pid, command->number);
-  if (command->kind >= CONNECT) serve_connection(command);
-  if (command->kind == START) world->random = (uint32_t)command->number;
-  if (command->kind == START && fork_task() == 0) return true;
-  settle();
-  return false;
 }
 
-// Returns only in a new server, which goes on to its `main`.
-__attribute__((constructor)) static void supervise(void) {
-  const char *socket_path = getenv("QUORATE_SOCKET"), *given_folder = getenv("QUORATE_FOLDER");
+// START returns twice: in the supervisor, and in the new server.
+static void execute(const Command *command) {
+  if (kills_server(command->kind)) kill_server();
+  set_time(command);
+  switch ((CommandKind)command->kind) {
+    case KEEP:
+      if (rename("data", "template") != 0) fail("rename");
+      break;
+    case RESTORE:
+      restore_tree(AT_FDCWD, AT_FDCWD, "template", "data");
+      break;
+    case START:
+      world->random = command->seed;
+      fork_task();
+      break;
+    case SIGNAL:
+      signal_process(first_task()->pid, command->signal_number);
+      break;
+    case CONNECT:
+    case WRITE:
+    case END:
+    case CLOSE:
+      serve_connection(command);
+      break;
+    case KILL:
+    case TICK:
+      break;
+  }
+}
+
+// Returns only in a new server.
+static void serve_commands(void) {
+  while (true) {
+    Command command;
+    read_from_commands(&command, sizeof command);
+    execute(&command);
+    if (self) return;
+    run_until_idle();
+    answer_idle();
+  }
+}
+
+static void become_supervisor(void) {
+  const char *socket_path = getenv("QUORATE_SOCKET");
+  const char *given_folder = getenv("QUORATE_FOLDER");
   require(socket_path && given_folder, "only quorate can preload this library");
   folder = strdup(given_folder);
   strncpy(address.sun_path, socket_path, sizeof address.sun_path - 1);
   unsetenv("LD_PRELOAD");
-  close(LIBRARY);
+  close(LIBRARY_FD);
   // Only the end of the pipe ends the supervisor, so it always cleans up.
-  sigset_t all;
-  sigfillset(&all);
-  sigprocmask(SIG_SETMASK, &all, NULL);
+  block_signals();
   prctl(PR_SET_CHILD_SUBREAPER, 1);
   umask(077);
   world = mmap(NULL, sizeof *world, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
   turn_ended = eventfd(0, EFD_CLOEXEC);
   heartbeat = timerfd_create(CLOCK_MONOTONIC, 0);
-  answers = fdopen(ANSWERS, "w");
+  answers = fdopen(ANSWERS_FD, "w");
   require(world != MAP_FAILED && turn_ended > 0 && heartbeat > 0 && answers, "the supervisor can't start");
-  timerfd_settime(heartbeat, 0, &(struct itimerspec){{0, 250000000}, {0, 250000000}}, NULL);
+  struct timespec period = {.tv_nsec = HEARTBEAT_NS};
+  timerfd_settime(heartbeat, 0, &(struct itimerspec){.it_interval = period, .it_value = period}, NULL);
   mkdir("data", 0700);
-  Command command;
-  do read_command(&command, sizeof command);
-  while (!serve(&command));
-  require(chdir("data") == 0 && fclose(answers) == 0, "chdir");
-  close(COMMANDS);
+}
+
+static void become_server(void) {
+  if (chdir("data") != 0) fail("chdir");
+  if (fclose(answers) != 0) fail("fclose");
+  close(COMMANDS_FD);
   close(heartbeat);
-  sigprocmask(SIG_UNBLOCK, &all, NULL);
+  sigset_t none;
+  sigemptyset(&none);
+  pthread_sigmask(SIG_SETMASK, &none, NULL);
+}
+
+// Returns only in a new server, which goes on to its `main`.
+__attribute__((constructor)) static void supervise(void) {
+  become_supervisor();
+  serve_commands();
+  become_server();
 }

@@ -13,46 +13,63 @@
 #include <unistd.h>
 
 // The connection that this process has accepted last. If it forks and then closes that connection, the child serves it.
-static struct {
-  int32_t number;
-  int fd;
+typedef struct {
+  int32_t connection_id;
+  int fd;  // -1 once it is closed
   Task *heir;
-} accepted = {.fd = -1};
+} Accepted;
+
+static Accepted accepted = {.fd = -1};
 
 static Task *new_task(pid_t pid) {
-  Task *task = world->tasks;
-  while (task < world->tasks + world->tasks_used && task->pid != 0) task++;
-  require(task < world->tasks + TASKS_MAX, "too many processes and threads");
-  if (task == world->tasks + world->tasks_used) world->tasks_used++;
+  int index = 0;
+  while (index < world->tasks_used && world->tasks[index].pid != 0) index++;
+  require(index < TASKS_MAX, "too many processes and threads");
+  if (index == world->tasks_used) world->tasks_used++;
+  Task *task = &world->tasks[index];
   *task = (Task){.pid = pid, .is_due = true, .deadline_us = NEVER, .alarm_us = NEVER};
   return task;
 }
 
-static sigset_t block_signals(void) {
-  sigset_t all, before;
+sigset_t block_signals(void) {
+  sigset_t all;
+  sigset_t before;
   sigfillset(&all);
   pthread_sigmask(SIG_SETMASK, &all, &before);
   return before;
 }
 
+static void die_with_parent(pid_t real_parent_pid) {
+  if (prctl(PR_SET_PDEATHSIG, SIGKILL) != 0) _exit(1);
+  // The parent may have died before that call.
+  if (getppid() != real_parent_pid) _exit(1);
+}
+
+// As `fork`, but with a made-up id. The child returns in its first turn.
 pid_t fork_task(void) {
-  Task *child = new_task(FIRST_PID + ++world->forks);
+  world->forks++;
+  Task *child = new_task(FIRST_PID + world->forks);
   child->parent_pid = self ? self->pid : 0;
   sigset_t before = block_signals();
-  pid_t real_parent = REAL(getpid)(), real_pid = REAL(fork)();
+  pid_t real_parent_pid = REAL(getpid)();
+  pid_t real_pid = REAL(fork)();
   require(real_pid >= 0, "fork");
-  if (real_pid == 0) {
+  bool is_child = real_pid == 0;
+  if (is_child) {
     self = child;
-    if (prctl(PR_SET_PDEATHSIG, SIGKILL) != 0 || getppid() != real_parent) _exit(1);
+    die_with_parent(real_parent_pid);
     await_turn();
+    accepted.heir = NULL;
   } else {
     child->real_pid = real_pid;
+    accepted.heir = child;
   }
-  accepted.heir = real_pid == 0 ? NULL : child;
   pthread_sigmask(SIG_SETMASK, &before, NULL);
-  return real_pid == 0 ? 0 : child->pid;
+  return is_child ? 0 : child->pid;
 }
+
 REPLACED pid_t fork(void) { return self ? fork_task() : REAL(fork)(); }
+
 REPLACED pid_t getpid(void) { return self ? self->pid : REAL(getpid)(); }
 
 typedef struct {
@@ -80,65 +97,93 @@ REPLACED int pthread_create(pthread_t *id, const pthread_attr_t *attributes, voi
   Thread *thread = malloc(sizeof *thread);
   require(self && thread, "a thread that takes no turns starts");
   sigset_t before = block_signals();
-  *thread = (Thread){new_task(self->pid), before, work, argument};
-  thread->task->real_pid = self->real_pid;
-  thread->task->is_thread = true;
-  require(REAL(pthread_create)(id, attributes, run_thread, thread) == 0, "pthread_create");
-  return pthread_sigmask(SIG_SETMASK, &before, NULL);
+  Task *task = new_task(self->pid);
+  task->real_pid = self->real_pid;
+  task->is_thread = true;
+  *thread = (Thread){.task = task, .blocked = before, .work = work, .argument = argument};
+  if (REAL(pthread_create)(id, attributes, run_thread, thread) != 0) fail("pthread_create");
+  pthread_sigmask(SIG_SETMASK, &before, NULL);
+  return 0;
 }
 
+// Signals are numbered from 1 to 64, and the last one takes bit 0.
+static uint64_t signal_bit(int signal_number) { return 1ULL << (signal_number & 63); }
+
 // Only a process of this server can get a signal.
-int signal_process(pid_t pid, int number) {
+int signal_process(pid_t pid, int signal_number) {
   EACH_TASK {
     if (task->pid != pid || task->is_thread) continue;
-    if (task->has_exited || number == 0) return 0;
-    task->signals |= 1ULL << (number & 63);
-    if (task != self) task->is_due = task->has_signal = true;
-    return REAL(kill)(task->real_pid, number);
+    if (task->has_exited || signal_number == 0) return 0;
+    task->signals |= signal_bit(signal_number);
+    if (task != self) {
+      task->is_due = true;
+      task->has_signal = true;
+    }
+    return REAL(kill)(task->real_pid, signal_number);
   }
   errno = ESRCH;
   return -1;
 }
-REPLACED int kill(pid_t pid, int number) { return self ? signal_process(abs(pid), number) : REAL(kill)(pid, number); }
+
+// A signal for a process group goes only to its leader.
+REPLACED int kill(pid_t pid, int signal_number) {
+  return self ? signal_process(abs(pid), signal_number) : REAL(kill)(pid, signal_number);
+}
+
+// Frees the entry of a process that has exited, and returns its id.
+static pid_t reap(Task *child, int *status) {
+  int real_status = 0;
+  REAL(waitpid)(child->real_pid, &real_status, 0);
+  if (WIFSIGNALED(real_status)) {
+    bool is_from_server = (child->signals & signal_bit(WTERMSIG(real_status))) != 0;
+    // The server would recover, and its clients would see a fault that no run has injected.
+    require(is_from_server, "a process has crashed or was killed");
+  }
+  if (status) *status = real_status;
+  pid_t pid = child->pid;
+  child->pid = 0;
+  return pid;
+}
 
 REPLACED pid_t waitpid(pid_t pid, int *status, int options) {
   if (!self) return REAL(waitpid)(pid, status, options);
-  for (;; end_turn(NEVER)) {
+  bool takes_any_child = pid <= 0;
+  while (true) {
     bool has_child = false;
     EACH_TASK {
-      if (task->parent_pid != self->pid || (pid > 0 && pid != task->pid)) continue;
+      if (task->parent_pid != self->pid) continue;
+      if (!takes_any_child && task->pid != pid) continue;
+      if (task->has_exited) return reap(task, status);
       has_child = true;
-      if (!task->has_exited) continue;
-      int how = 0;
-      REAL(waitpid)(task->real_pid, &how, 0);
-      // The server would recover, and its clients would see a fault that no run has injected.
-      require(!WIFSIGNALED(how) || task->signals >> (WTERMSIG(how) & 63) & 1, "a process has crashed or was killed");
-      if (status) *status = how;
-      pid = task->pid;
-      task->pid = 0;
-      return pid;
     }
-    if (!has_child) errno = ECHILD;
-    if (!has_child || (options & WNOHANG)) return has_child ? 0 : -1;
+    if (!has_child) {
+      errno = ECHILD;
+      return -1;
+    }
+    if (options & WNOHANG) return 0;
+    end_turn(NEVER);
   }
 }
 
-// The supervisor begins each connection with its number.
-REPLACED int accept4(int fd, __SOCKADDR_ARG address, socklen_t *length, int flags) {
-  int connection = REAL(accept4)(fd, address, length, flags);
-  if (connection < 0 || !self) return connection;
-  int32_t number = -1;
-  bool is_whole = recv(connection, &number, sizeof number, MSG_DONTWAIT) == sizeof number;
-  require(is_whole && number >= 0 && number < CONNECTIONS_MAX, "a connection from outside of the simulation");
-  accepted = (__typeof__(accepted)){number, connection, NULL};
-  world->owners[number] = self;
-  return connection;
+// The supervisor begins each connection with its id.
+REPLACED int accept4(int listener, __SOCKADDR_ARG address, socklen_t *length, int flags) {
+  int fd = REAL(accept4)(listener, address, length, flags);
+  if (fd < 0 || !self) return fd;
+  int32_t id = -1;
+  ssize_t received = recv(fd, &id, sizeof id, MSG_DONTWAIT);
+  require(received == sizeof id && id >= 0 && id < CONNECTIONS_MAX, "a connection from outside of the simulation");
+  accepted = (Accepted){.connection_id = id, .fd = fd, .heir = NULL};
+  world->owners[id] = self;
+  return fd;
 }
-REPLACED int accept(int fd, __SOCKADDR_ARG address, socklen_t *length) { return accept4(fd, address, length, 0); }
+
+REPLACED int accept(int listener, __SOCKADDR_ARG address, socklen_t *length) {
+  return accept4(listener, address, length, 0);
+}
 
 REPLACED int close(int fd) {
   if (self && fd >= 0 && fd == accepted.fd) {
-    if (accepted.heir) world->owners[accepted.number] = accepted.heir;
+    if (accepted.heir) world->owners[accepted.connection_id] = accepted.heir;
     accepted.fd = -1;
   }
   return REAL(close)(fd);
@@ -149,23 +194,32 @@ static int refuse(void) {
   errno = EACCES;
   return -1;
 }
+
 REPLACED int socket(int family, int type, int protocol) {
-  return self && family != AF_UNIX ? refuse() : REAL(socket)(family, type, protocol);
+  if (self && family != AF_UNIX) return refuse();
+  return REAL(socket)(family, type, protocol);
 }
+
 REPLACED int connect(int fd, __CONST_SOCKADDR_ARG address, socklen_t length) {
-  return self ? refuse() : REAL(connect)(fd, address, length);
+  if (self) return refuse();
+  return REAL(connect)(fd, address, length);
 }
 
 // A System V segment would outlive a kill. Anonymous memory stands for it, and its id is its size.
-REPLACED int shmget(key_t key __attribute__((unused)), size_t size, int flags) {
+REPLACED int shmget(key_t key UNUSED, size_t size, int flags) {
+  if (flags & IPC_CREAT) return (int)size;
   errno = ENOENT;
-  return flags & IPC_CREAT ? (int)size : -1;
+  return -1;
 }
-REPLACED void *shmat(int size, const void *address __attribute__((unused)), int flags __attribute__((unused))) {
+
+REPLACED void *shmat(int size, const void *address UNUSED, int flags UNUSED) {
   return mmap(NULL, size, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
 }
-REPLACED int shmdt(const void *address __attribute__((unused))) { return 0; }
-REPLACED int shmctl(int id __attribute__((unused)), int command, struct shmid_ds *facts __attribute__((unused))) {
+
+REPLACED int shmdt(const void *address UNUSED) { return 0; }
+
+REPLACED int shmctl(int id UNUSED, int command, struct shmid_ds *facts UNUSED) {
+  if (command == IPC_RMID) return 0;
   errno = EINVAL;
-  return command == IPC_RMID ? 0 : -1;
+  return -1;
 }
