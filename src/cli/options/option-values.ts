@@ -42,7 +42,8 @@ export const hostOption = (text: string): string => {
 export const setting = (text: string, before: Settings = {}): Settings => {
   const at = text.indexOf("=");
   if (at <= 0 || at === text.length - 1) throw new InvalidArgumentError("Give NAME=VALUE, such as n=5.");
-  const [name, value] = [text.slice(0, at), text.slice(at + 1)];
+  const name = text.slice(0, at);
+  const value = text.slice(at + 1);
   if (Object.hasOwn(before, name) && before[name] !== value)
     complain(`quorate: --set ${text} overrides --set ${name}=${before[name]}.`);
   return { ...before, [name]: value };

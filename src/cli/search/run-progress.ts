@@ -21,7 +21,8 @@ import { type FileArguments, quoted } from "./run-presentation.ts";
 /** Returns a function that describes the progress of a task that starts now. */
 export const progressText = (task: RunTask | ReplayTask, pulse: Int32Array): (() => string) => {
   const id = task.scenario.kind === "id" ? task.scenario.id : task.scenario.path;
-  const [runsMax, secondsMax] = task.kind === "run" ? [task.runs, task.seconds] : [1, undefined];
+  const runsMax = task.kind === "run" ? task.runs : 1;
+  const secondsMax = task.kind === "run" ? task.seconds : undefined;
   const startedAt = performance.now();
   const read = (index: number): number => Atomics.load(pulse, index);
   return () => {

@@ -8,7 +8,8 @@ export class ArgumentError extends TypeError {
 
   /** `call` names the call, and `example` shows a correct one. */
   constructor(argument: string, expected: string, found: string, call?: string, example?: string) {
-    const [where, remedy] = [call === undefined ? "" : `${call}: `, example === undefined ? "" : `: write ${example}`];
+    const where = call === undefined ? "" : `${call}: `;
+    const remedy = example === undefined ? "" : `: write ${example}`;
     super(`${where}${argument} must be ${expected}, not ${found}${remedy}`);
     this.argument = argument;
   }

@@ -29,7 +29,8 @@ const nameLengthMax = 60;
  * than any typo.
  */
 const distance = (one: string, other: string): number => {
-  const [a, b] = [one.toLowerCase(), other.toLowerCase()];
+  const a = one.toLowerCase();
+  const b = other.toLowerCase();
   const contains = Math.min(a.length, b.length) > 2 && (a.includes(b) || b.includes(a));
   return editDistance(a, b) / Math.max(a.length, b.length) - Number(contains);
 };

@@ -128,7 +128,8 @@ export interface Ends<Question, Reply> {
  */
 export const channel = <Question, Reply>(name: string): Ends<Question, Reply> => {
   const end = (hears: string, sends: string): Blueprint => ({ kind: "network", channel: hears, sends });
-  const [toCaller, toCallee] = [`${name}/caller`, `${name}/callee`];
+  const toCaller = `${name}/caller`;
+  const toCallee = `${name}/callee`;
   return {
     caller: end(toCaller, toCallee) as Bound<Channel<Question, Reply>>,
     callee: end(toCallee, toCaller) as Bound<Channel<Reply, Question>>,

@@ -31,7 +31,8 @@ it("the checksum is CRC-32, whole or continued", () => {
 
 describe.each([1, 5, 8, 19, 45])("a file that was written in parts of %i bytes", (partBytes) => {
   it("has the same bytes and head as any other with its content", () => {
-    const [one, other] = [written(partBytes), written(3)];
+    const one = written(partBytes);
+    const other = written(3);
     expect([one.file, one.head]).toEqual([other.file, other.head]);
   });
 
@@ -52,7 +53,8 @@ describe.each([1, 5, 8, 19, 45])("a file that was written in parts of %i bytes",
 
   it("can be cut back to an earlier head, and continued", () => {
     const { store, heads, head, file } = written(partBytes);
-    const [before, earlier] = [[...file.bytes], heads.at(-2)!];
+    const before = [...file.bytes];
+    const earlier = heads.at(-2)!;
     cutToHead(store, "f", earlier);
     expect(appendChecked(store, "f", earlier, content.subarray(earlier.length))).toEqual(head);
     expect(file.bytes).toEqual(before);

@@ -97,13 +97,15 @@ export const readChecked = (
   const size = storedLength(last, blockBytes) - start;
   const stored = store.read(name, start, size);
   if (stored.length < size) store.damaged(name, start + stored.length);
-  for (let from = first, at = 0; from < last; from += blockBytes, at += blockBytes + sumBytes) {
+  for (let from = first; from < last; from += blockBytes) {
+    const at = ((from - first) / blockBytes) * (blockBytes + sumBytes);
     const count = Math.min(blockBytes, last - from);
     const expected = count === blockBytes ? sumAt(stored, at + count) : head.tailSum;
     if (sumOf(firstSum(head.file, from / blockBytes), stored, at, at + count) !== expected)
       store.damaged(name, start + at);
     if (count === blockBytes && length <= cachedReadBytesMax) store.cache?.keep(folder, head.file, from, stored, at);
-    const [low, high] = [Math.max(from, offset), Math.min(from + count, end)];
+    const low = Math.max(from, offset);
+    const high = Math.min(from + count, end);
     if (low < high) content.set(stored.subarray(at + low - from, at + high - from), low - offset);
   }
   return content;
@@ -115,7 +117,8 @@ export const readChecked = (
  */
 export const knownDamage = (store: FileStore, folder: string, head: FileHead): FileDamage | null => {
   const name = fileName(folder, head.file);
-  const [wanted, found] = [storedLength(head.length, store.blockBytes), store.lengthOf(name)];
+  const wanted = storedLength(head.length, store.blockBytes);
+  const found = store.lengthOf(name);
   if (found < wanted) return { name, offset: found, isRepeated: true };
   return store.damage?.name === name && store.damage.offset < wanted ? store.damage : null;
 };
@@ -123,7 +126,8 @@ export const knownDamage = (store: FileStore, folder: string, head: FileHead): F
 /** After a crash: removes what follows `head`. A file that is too short ends the process. */
 export const cutToHead = (store: FileStore, folder: string, head: FileHead): void => {
   const name = fileName(folder, head.file);
-  const [wanted, found] = [storedLength(head.length, store.blockBytes), store.lengthOf(name)];
+  const wanted = storedLength(head.length, store.blockBytes);
+  const found = store.lengthOf(name);
   if (found < wanted) store.damaged(name, found);
   if (found > wanted) store.truncate(name, wanted);
   store.adopt?.(name, head.tailSum);

@@ -268,7 +268,8 @@ const takeSet = (depth: number): ReadonlySet<unknown> => {
   const count = takeCount(1);
   const set = new Set<unknown>();
   for (let index = 0; index < count; index++) {
-    if (set.add(take(depth)).size !== index + 1) throw malformed("an item of a Set twice");
+    set.add(take(depth));
+    if (set.size !== index + 1) throw malformed("an item of a Set twice");
   }
   return set;
 };
@@ -315,6 +316,7 @@ const takeScalar = (kind: number, depth: number): unknown => {
   }
 };
 
+/** The tags from SHAPE upwards begin ranges, so they are compared from the highest down. */
 const take = (depth: number): unknown => {
   const kind = takeByte();
   if (kind >= tag.SHORT_ARRAY) return takeContainer(kind, depth + 1);

@@ -82,7 +82,8 @@ export const rememberListed = (input: Uint8Array, from: number, to: number, shap
 export const objectOf = (shape: Shape, take: Take, depth: number): object => {
   const { keys, compiled } = shape;
   if (compiled !== null) return compiled(take, depth);
-  if (compile !== null && ++shape.uses === USES_TO_COMPILE && keys.join().length <= NAMES_LENGTH_MAX)
+  shape.uses++;
+  if (compile !== null && shape.uses === USES_TO_COMPILE && keys.join().length <= NAMES_LENGTH_MAX)
     shape.compiled = compile(keys);
   const object: { [key: string]: unknown } = {};
   for (let index = 0; index < keys.length; index++) object[keys[index]!] = take(depth);

@@ -123,7 +123,8 @@ const diffParts = (found: PlainDifference[], path: string, before: unknown, afte
   } else if (shape === Map.prototype) {
     diffByKey(found, path, partsOfMap(before as Pairs, path), partsOfMap(after as Pairs, path));
   } else if (shape === Set.prototype) {
-    const [items, others] = [before as ReadonlySet<unknown>, after as ReadonlySet<unknown>];
+    const items = before as ReadonlySet<unknown>;
+    const others = after as ReadonlySet<unknown>;
     diffByKey(found, path, partsOfSet(items, path), partsOfSet(others, path));
   } else if (!equal(before, after)) {
     report(found, path, before, after);

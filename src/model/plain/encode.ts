@@ -165,7 +165,10 @@ const putShaped = (value: { readonly [name: string]: unknown }, keys: readonly s
   // `for … in` is fast, because the engine knows where each field is. It visits own fields first, in the order of
   // `keys`, so counting them skips any inherited fields.
   let left = keys.length;
-  for (const key in value) if (left-- > 0) put(value[key], depth);
+  for (const key in value) {
+    if (left > 0) put(value[key], depth);
+    left--;
+  }
 };
 
 const putObject = (value: object, depth: number): void => {

@@ -47,6 +47,7 @@ export const MAP: number = 0x0c;
 export const SET: number = 0x0d;
 export const OBJECT: number = 0x0e;
 export const WIDE_TEXT: number = 0x0f;
+/** Each of the following tags begins a range that reaches up to the next one. `decode` relies on their order. */
 export const SHAPE: number = 0x20;
 export const SMALL: number = 0x40;
 export const SHORT_TEXT: number = 0x80;

@@ -141,7 +141,10 @@ describe("hashPlain", () => {
     const count = 20_000;
     for (let index = 0; index < count; index++) {
       let print = BigInt(hashPlain53({ seq: index }));
-      for (let bit = 0; bit < 53; bit++, print >>= 1n) ones[bit] = (ones[bit] as number) + Number(print & 1n);
+      for (let bit = 0; bit < 53; bit++) {
+        ones[bit] = (ones[bit] as number) + Number(print & 1n);
+        print >>= 1n;
+      }
     }
     // Six standard deviations of 20,000 fair coins are 424.
     for (const one of ones) expect(Math.abs(one - count / 2)).toBeLessThan(424);

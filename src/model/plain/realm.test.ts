@@ -6,7 +6,8 @@ import { isError, isMap, isRangeError, isSet, isTypeError, isUint8Array } from "
 const source = '({ list: [1, { by: 2 }], map: new Map([["a", new Set([3])]]), bytes: Uint8Array.of(4) })';
 
 it("plain data from another JavaScript realm equals the same data from this realm", () => {
-  const [foreign, local] = [runInNewContext(source), runInThisContext(source)];
+  const foreign = runInNewContext(source);
+  const local = runInThisContext(source);
   const views: ((value: unknown) => unknown)[] = [encode, encodeCompact, describe, (value) => hashPlain(0, value)];
   expect(refusalOf(foreign, "value")).toBeUndefined();
   for (const view of views) expect(view(foreign)).toEqual(view(local));

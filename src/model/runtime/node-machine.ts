@@ -164,7 +164,9 @@ export class NodeMachine {
     this.#tree.restore(image);
     this.#settling.restore(image.settling.map((path) => this.at(path)!));
     this.#tree.instances.forEach((instance, at) => {
-      [instance.recordPosition, instance.logPosition] = image.positions[at] ?? [0, 0];
+      const [recordPosition, logPosition] = image.positions[at] ?? [0, 0];
+      instance.recordPosition = recordPosition;
+      instance.logPosition = logPosition;
     });
     this.#effects.issued = image.issued;
   }

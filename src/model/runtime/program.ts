@@ -72,7 +72,10 @@ export const programOf = (bound: AnyBound, channels: ChannelTable = new ChannelT
   return { blueprint, channels, writes: anyModule(blueprint, (module) => "disk" in module) };
 };
 
-/** The shared stack at a port path (with `[]` for family keys), and its modules' group as process `self` sees it. */
+/**
+ * The shared stack at a port path (with `[]` for family keys), and its modules' group as process `self` sees it. `self`
+ * is optional only because released callers omit it. They read `blueprint` and `nodes`, and have no use for `self`.
+ */
 export const sharedAt = (
   { blueprint: top }: Program,
   wanted: string,

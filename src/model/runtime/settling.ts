@@ -49,7 +49,8 @@ export class Settling {
   /** The host has no more input available: visits each waiting module once. */
   take(each: (instance: Instance) => void): void {
     const end = this.#end;
-    this.#end = this.#decided = 0;
+    this.#end = 0;
+    this.#decided = 0;
     this.#isAsked = false;
     for (let at = 0; at < end; at++) {
       const instance = this.#instances[at]!;

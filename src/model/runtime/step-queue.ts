@@ -70,8 +70,7 @@ export class StepQueue {
       this.#follow(instance);
       this.#runAll();
     } finally {
-      this.#head = this.#tail = null;
-      this.early = null;
+      this.#clear();
     }
   }
 
@@ -80,14 +79,21 @@ export class StepQueue {
     try {
       this.#runAll();
     } finally {
-      this.#head = this.#tail = null;
-      this.early = null;
+      this.#clear();
     }
   }
 
+  #clear(): void {
+    this.#head = null;
+    this.#tail = null;
+    this.early = null;
+  }
+
   #runAll(): void {
-    for (let at = 0, entry = this.#head; entry !== null; at++, entry = entry.next) {
-      if (at >= handlersPerStepMax)
+    let count = 0;
+    for (let entry = this.#head; entry !== null; entry = entry.next) {
+      count++;
+      if (count > handlersPerStepMax)
         throw new Error(
           `one step ran ${handlersPerStepMax} handlers and has more: modules send each other requests in an endless loop`,
         );

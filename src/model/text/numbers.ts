@@ -8,7 +8,8 @@ const sizeUnits = ["bytes", "KiB", "MiB", "GiB", "TiB"] as const;
 
 /** A size for people: `512 bytes`, `1.5 MiB`, `300 GiB`. */
 export const byteSize = (bytes: number): string => {
-  let [value, unit] = [bytes, 0];
+  let value = bytes;
+  let unit = 0;
   for (; value >= 1_024 && unit < sizeUnits.length - 1; unit++) value /= 1_024;
   return `${unit > 0 && value < 10 ? value.toFixed(1) : grouped(value)} ${sizeUnits[unit]}`;
 };

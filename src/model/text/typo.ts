@@ -8,7 +8,8 @@ const lettersOf = (word: string): string => [...new Set(word)].sort().join("");
  */
 export const isTypoOf = (written: string, name: string): boolean => {
   if (`${written}Ms` === name) return true;
-  const [a, b] = [written.toLowerCase(), name.toLowerCase()];
+  const a = written.toLowerCase();
+  const b = name.toLowerCase();
   if (Math.abs(a.length - b.length) > 2) return false;
   const distance = editDistance(a, b);
   if (lettersOf(a) === lettersOf(b)) return distance <= 2;

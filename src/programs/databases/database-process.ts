@@ -30,7 +30,9 @@ const clientOf = (
   connection: Connection,
   name: string,
 ): Client & { flush(): void } => {
-  const [early, unsent]: [(Buffer | null)[], (Buffer | null)[]] = [[], []];
+  // The server's writes wait in `early` until they are due, and then in `unsent` for room. Null is the end.
+  const early: (Buffer | null)[] = [];
+  const unsent: (Buffer | null)[] = [];
   const flush = (): void => {
     while (connection.owner !== null && connection.flush() !== "pending" && unsent.length > 0) {
       const bytes = unsent.shift()!;
@@ -103,7 +105,8 @@ export class DatabaseProcess {
   }
 
   #setTimer(): void {
-    const [{ loop }, { supervisor }] = [this.#process, this.#database];
+    const { loop } = this.#process;
+    const { supervisor } = this.#database;
     if (supervisor.nextUs === this.#timerUs) return;
     this.#timer.work = null;
     this.#timerUs = supervisor.nextUs;

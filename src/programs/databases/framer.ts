@@ -19,7 +19,8 @@ export class Framer<Frame extends { readonly bytes: Buffer }> {
     for (let rest = Buffer.concat(this.#pieces); ; ) {
       const frame = this.#firstIn(rest);
       if (typeof frame === "number") {
-        [this.#pieces, this.#missingBytes] = [[rest], frame - rest.length];
+        this.#pieces = [rest];
+        this.#missingBytes = frame - rest.length;
         return frames;
       }
       frames.push(frame);

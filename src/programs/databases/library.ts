@@ -6,9 +6,12 @@ import { fileURLToPath } from "node:url";
 import { missing } from "../../tools/errors/cli-error.ts";
 import { manifestUrl } from "../../tools/package/built-files.ts";
 import { cacheFolder } from "../cache-folder.ts";
-import { runTool, startOf } from "./tools.ts";
+import { runTool, startOf, type ToolError } from "./tools.ts";
 
 const flags = ["-std=gnu11", "-O2", "-shared", "-fPIC", "-pthread", "-fvisibility=hidden", "-U_FORTIFY_SOURCE"];
+
+/** As in `turns/supervisor.c`. */
+const unsupervisedExitCode = 93;
 
 const compile = async (sources: readonly string[], library: string): Promise<void> => {
   // Workers may compile at the same time.
@@ -37,8 +40,11 @@ export const checkPreloading = async (program: string, library: string): Promise
   if (startOf(program, 2) === "#!")
     throw missing(`${program} is a script: name the folder of the server itself in QUORATE_DATABASE_PATH.`);
   const options = { cwd: dirname(library), env: { LD_PRELOAD: `./${basename(library)}` } };
-  const complaint = await runTool(program, ["--version"], options).then(() => "", String);
-  if (!complaint.includes("only quorate can preload"))
+  const exitCode = await runTool(program, ["--version"], options).then(
+    () => 0,
+    (thrown: ToolError) => thrown.exitCode,
+  );
+  if (exitCode !== unsupervisedExitCode)
     throw missing(
       `${program} does not load ${library}: use a server that is linked dynamically with glibc, and an XDG_CACHE_HOME that is not mounted with noexec.`,
     );

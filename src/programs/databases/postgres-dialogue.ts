@@ -19,7 +19,9 @@ type Request =
   | { readonly kind: "sync" }
   | { readonly kind: "query" | "execute"; readonly query: Query; readonly statement: Statement | undefined };
 
-const [valuesMax, rowsMax, resultsMax] = [6, 2, 4];
+const valuesMax = 6;
+const rowsMax = 2;
+const resultsMax = 4;
 
 /** Drivers ask for the array types when they connect. */
 const isHandshake = (sql: string): boolean => /^select .*\btyparray from (?:pg_catalog\.)?pg_type\b/i.test(sql);
@@ -35,7 +37,8 @@ const errorText = (body: Buffer): string => {
 const columnsIn = (body: Buffer): readonly string[] => {
   let at = 2;
   return Array.from({ length: body.readUInt16BE() }, () => {
-    const [from, to] = [at, body.indexOf(0, at)];
+    const from = at;
+    const to = body.indexOf(0, at);
     at = to + 19;
     return body.toString("utf8", from, to);
   });
@@ -121,7 +124,8 @@ export class PostgresDialogue implements Dialogue {
       return [{ text: `${this.#name} gets NOTIFY ${shortened(stringsIn(body.subarray(4), 2).join(" "))}`.trim() }];
     if (type === "T" && query !== undefined) query.columns = columnsIn(body);
     if (/^[Tn]$/.test(type) && request?.kind === "describe") this.#requests.shift();
-    if (type === "D" && this.#rowCount++ < rowsMax) {
+    if (type === "D") this.#rowCount++;
+    if (type === "D" && this.#rowCount <= rowsMax) {
       const values = valuesIn(body, 0).map((value, at) => `${query?.columns?.[at] ?? at + 1}=${storedText(value)}`);
       this.#rows.push(abridged(values, valuesMax));
     }
@@ -134,8 +138,10 @@ export class PostgresDialogue implements Dialogue {
 
   /** The tag of a failed COMMIT is ROLLBACK. */
   #resultText(tag: string, sql: string): string {
-    const [rows, count] = [this.#rows, this.#rowCount];
-    [this.#rows, this.#rowCount] = [[], 0];
+    const rows = this.#rows;
+    const count = this.#rowCount;
+    this.#rows = [];
+    this.#rowCount = 0;
     if (count === 1 && rows[0] !== "") return rows[0]!;
     if (count > 0 && rows[0] !== "")
       return `${counted(count, "row")}: (${rows.join("), (")})${count > rowsMax ? ", …" : ""}`;
@@ -156,7 +162,8 @@ export class PostgresDialogue implements Dialogue {
   }
 
   #fail(error: string): readonly Words[] {
-    [this.#rows, this.#rowCount] = [[], 0];
+    this.#rows = [];
+    this.#rowCount = 0;
     const isParsing = this.#requests[0]?.kind === "describe";
     while (this.#requests[0]?.kind === "describe") this.#requests.shift();
     const [request] = this.#requests;

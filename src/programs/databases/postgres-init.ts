@@ -10,8 +10,10 @@ import { postgresReader } from "./postgres-messages.ts";
 import type { Link, Supervisor } from "./supervisor.ts";
 import { runTool, startOf } from "./tools.ts";
 
-/** The messages of psql after which it waits, and those of the server after which it goes on. */
-const [awaiting, releasing] = [/^(?:startup|[QSFcf])$/, /^[ZG]$/];
+/** The messages of psql after which it waits. */
+const awaiting = /^(?:startup|[QSFcf])$/;
+/** The messages of the server after which psql goes on. */
+const releasing = /^[ZG]$/;
 
 const remedies = [
   [/role ".*" does not exist/, "Make the dump with --no-owner --no-privileges."],
@@ -32,7 +34,8 @@ export const isArchive = (path: string): boolean =>
   statSync(path).isDirectory() || /^(?:PGDMP|toc\.dat\0|.\x8b)/s.test(startOf(path, 8));
 
 const serve = (socket: Socket, supervisor: Supervisor, server: OfflineServer, hash: Hash): Link => {
-  const [fromClient, fromServer] = [postgresReader(), postgresReader()];
+  const fromClient = postgresReader();
+  const fromServer = postgresReader();
   let isWaiting = false;
   const link = supervisor.connect({
     write(bytes) {

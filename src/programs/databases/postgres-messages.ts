@@ -13,7 +13,8 @@ export interface PostgresMessage {
 const headBytes = 5;
 const tlsRequestCode = 80_877_103;
 /** Postgres's limits. It closes the connection on a longer message. */
-const [startupBytesMax, messageBytesMax] = [10_000, 2 ** 30];
+const startupBytesMax = 10_000;
+const messageBytesMax = 2 ** 30;
 
 const typeOf = (bytes: Buffer): string =>
   bytes[0] === 0 ? "startup" : bytes[0] === greeting.charCodeAt(0) ? "greeting" : String.fromCharCode(bytes[0]!);

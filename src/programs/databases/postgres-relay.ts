@@ -45,7 +45,8 @@ export class PostgresRelay implements Relay {
 
   connect(client: Client): Link {
     const session: Session = { name: client.name, requests: 0, isNew: false };
-    const [fromClient, fromServer] = [postgresReader(), postgresReader()];
+    const fromClient = postgresReader();
+    const fromServer = postgresReader();
     this.#sessions.add(session);
     const link = this.#supervisor.connect({
       write: (bytes) => {

@@ -5,7 +5,9 @@ import { shortened } from "../shortened.ts";
 import { nameOf, type RedisMessage, RedisReader, sizeOf, wordsOf } from "./redis-messages.ts";
 import { storedText } from "./stored-text.ts";
 
-const [wordsMax, valuesMax, hashLength] = [10, 6, 7];
+const wordsMax = 10;
+const valuesMax = 6;
+const hashLength = 7;
 
 /** What drivers send when they connect. */
 const handshake = /^(?:HELLO|AUTH|CLIENT|INFO|COMMAND)$/;

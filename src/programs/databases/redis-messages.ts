@@ -33,7 +33,8 @@ const tokenIn = (bytes: Buffer): Token | number => {
   }
   const lineEnd = bytes.indexOf("\n") + 1 || (bytes.length > lineBytesMax ? bytes.length : 0);
   if (lineEnd === 0) return bytes.length + 1;
-  const [type, line] = [String.fromCharCode(bytes[0]!), bytes.subarray(1, Math.max(1, lineEnd - endBytes))];
+  const type = String.fromCharCode(bytes[0]!);
+  const line = bytes.subarray(1, Math.max(1, lineEnd - endBytes));
   const length = "$=!".includes(type) ? countIn(line) : -1;
   if (length < 0) return { type: type === "$" ? "_" : type, value: line, bytes: bytes.subarray(0, lineEnd) };
   const end = lineEnd + length + endBytes;
@@ -54,7 +55,8 @@ export class RedisReader {
       tokens.push(token);
       this.#missingValues += sizeOf(token) - 1;
       if (this.#missingValues > 0) return [];
-      [this.#tokens, this.#missingValues] = [[], 1];
+      this.#tokens = [];
+      this.#missingValues = 1;
       return [tokens];
     });
   }

@@ -44,7 +44,8 @@ const withDefaultUser = (command: RedisMessage, users: ReadonlySet<string>): Buf
 };
 
 const connect = (supervisor: Supervisor, client: Client, users: Set<string>): Link => {
-  const [fromClient, fromServer] = [new RedisReader(), new RedisReader()];
+  const fromClient = new RedisReader();
+  const fromServer = new RedisReader();
   const link = supervisor.connect({
     write(bytes) {
       const replies = fromServer.read(bytes).flat();

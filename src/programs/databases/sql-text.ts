@@ -1,6 +1,8 @@
 import { shortened } from "../shortened.ts";
 
-const [asWrittenLengthMax, headLength, lengthMax] = [80, 36, 160];
+const asWrittenLengthMax = 80;
+const headLength = 36;
+const lengthMax = 160;
 
 /** A string, the default schema, or a plain name in quotes. */
 const quoting = /('[^']*')|"public"\.|"([a-z_]\w*)"/gi;

@@ -10,9 +10,12 @@ import type { Exit } from "../system.ts";
 import { checkPreloading } from "./library.ts";
 import { lastLines, runTool } from "./tools.ts";
 
+/** The index of each name is its number in `turns/supervisor.c`. */
 const commands = ["keep", "restore", "start", "kill", "signal", "tick", "connect", "write", "end", "close"] as const;
+/** Likewise. */
 const answers = ["idle", "busy", "data", "ended", "exited"] as const;
-const [commandBytes, answerBytes] = [32, 12];
+const commandBytes = 32;
+const answerBytes = 12;
 export const connectionsMax = 1_024;
 const sentBytesMax = 256 << 20;
 const busyAnswersPerSecond = 4;
@@ -113,7 +116,8 @@ export class Supervisor {
     await checkPreloading(program, library);
     const folder = fs.realpathSync(fs.mkdtempSync(join(tmpdir(), "quorate-database-")));
     await runTool("mkfifo", ["-m", "600", "down", "up"], { cwd: folder });
-    const [down, up] = [openPipe(join(folder, "down")), openPipe(join(folder, "up"))];
+    const down = openPipe(join(folder, "down"));
+    const up = openPipe(join(folder, "up"));
     const [log] = openNameless(join(folder, "log"), ["a+"]) as [number];
     if (serverUser.uid !== undefined) fs.chownSync(folder, serverUser.uid, serverUser.gid!);
     // The server's user may have no way to the library's folder, so it gets a descriptor.
@@ -184,15 +188,15 @@ export class Supervisor {
 
   connect(peer: Peer): Link {
     const peers = this.#peers;
-    const number = peers.includes(undefined) ? peers.indexOf(undefined) : peers.length;
-    if (number >= connectionsMax) throw new Error(`has over ${connectionsMax} connections, which is the limit`);
-    peers[number] = peer;
+    const id = peers.includes(undefined) ? peers.indexOf(undefined) : peers.length;
+    if (id >= connectionsMax) throw new Error(`has over ${connectionsMax} connections, which is the limit`);
+    peers[id] = peer;
     const ask = (command: "write" | "end" | "close", bytes?: Buffer): void => {
-      if (this.#peers[number] !== peer) return;
-      if (command === "close") peers[number] = undefined;
-      this.#ask(command, number, bytes);
+      if (this.#peers[id] !== peer) return;
+      if (command === "close") peers[id] = undefined;
+      this.#ask(command, id, bytes);
     };
-    this.#ask("connect", number);
+    this.#ask("connect", id);
     return { write: (bytes) => ask("write", bytes), end: () => ask("end"), close: () => ask("close") };
   }
 
@@ -219,13 +223,18 @@ export class Supervisor {
     this.#ask(command, surroundings.seed);
   }
 
-  /** Throws if the server hangs or the supervisor has ended, and from then on at once. */
-  #ask(command: (typeof commands)[number], number = 0, bytes: Buffer = nothing): void {
+  /**
+   * `argument` is the seed of a start, the number of a signal, or the id of a connection. Throws if the server hangs or
+   * the supervisor has ended, and from then on at once.
+   */
+  #ask(command: (typeof commands)[number], argument = 0, bytes: Buffer = nothing): void {
     this.check();
     const { syncUsMax, nowUs, wallOffsetUs } = this.#surroundings;
     const head = Buffer.alloc(commandBytes);
-    for (const [at, word] of [commands.indexOf(command), number, bytes.length, syncUsMax].entries())
-      head.writeInt32LE(word | 0, 4 * at);
+    head.writeInt32LE(commands.indexOf(command), 0);
+    head.writeInt32LE(argument | 0, 4);
+    head.writeInt32LE(bytes.length, 8);
+    head.writeInt32LE(syncUsMax, 12);
     head.writeDoubleLE(nowUs(), 16);
     head.writeDoubleLE(wallOffsetUs(), 24);
     try {
@@ -240,11 +249,15 @@ export class Supervisor {
 
   #readAnswers(): void {
     const { secondsMax } = this.#surroundings;
-    let [from, to, busyCount, byteCount] = [0, 0, 0, 0];
+    let from = 0;
+    let to = 0;
+    let busyCount = 0;
+    let byteCount = 0;
     const take = (length: number): Buffer => {
       if (from + length > this.#buffer.length) {
         this.#buffer = Buffer.concat([this.#buffer.subarray(from, to)], Math.max(length, this.#buffer.length));
-        [from, to] = [0, to - from];
+        to -= from;
+        from = 0;
       }
       while (to < from + length) {
         const count = fs.readSync(this.#answers, this.#buffer, to, this.#buffer.length - to, null);
@@ -256,14 +269,16 @@ export class Supervisor {
     };
     for (;;) {
       const head = take(answerBytes);
-      const [kind, number] = [answers[head.readInt32LE(0)]!, head.readInt32LE(4)];
+      const kind = answers[head.readInt32LE(0)]!;
+      const argument = head.readInt32LE(4);
       const bytes = take(head.readInt32LE(8));
-      if (kind === "idle") return this.#noteIdle(number === 1, bytes.readDoubleLE(0), bytes.readDoubleLE(8));
+      if (kind === "idle") return this.#noteIdle(argument === 1, bytes.readDoubleLE(0), bytes.readDoubleLE(8));
       activity.beat();
       byteCount += bytes.length;
       if (byteCount > sentBytesMax) throw new Error(`sends over ${sentBytesMax >> 20} MiB at once, which is the limit`);
-      if (kind !== "busy") this.#news.push(this.#newsOf(kind, number, Buffer.from(bytes)));
-      else if (++busyCount > secondsMax * busyAnswersPerSecond)
+      if (kind === "busy") busyCount++;
+      else this.#news.push(this.#newsOf(kind, argument, Buffer.from(bytes)));
+      if (busyCount > secondsMax * busyAnswersPerSecond)
         throw new Error(`computes for over ${secondsMax} real seconds, or waits in a way that is not simulated`);
     }
   }
@@ -274,11 +289,12 @@ export class Supervisor {
     this.nextUs = nextUs < 0 ? Number.POSITIVE_INFINITY : nextUs;
   }
 
-  #newsOf(kind: "data" | "ended" | "exited", number: number, bytes: Buffer): () => void {
-    if (kind === "exited") return () => this.#surroundings.exited(exitOf(number));
-    const peer = this.#peers[number];
+  /** `argument` is the wait status of an exit, or else the id of a connection. */
+  #newsOf(kind: "data" | "ended" | "exited", argument: number, bytes: Buffer): () => void {
+    if (kind === "exited") return () => this.#surroundings.exited(exitOf(argument));
+    const peer = this.#peers[argument];
     if (kind === "data") return () => peer?.write(bytes);
-    this.#peers[number] = undefined;
+    this.#peers[argument] = undefined;
     return () => peer?.end();
   }
 

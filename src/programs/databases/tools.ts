@@ -53,6 +53,16 @@ export const findTool = (names: readonly string[], packageName: string, beside?:
   );
 };
 
+/** A program has ended with an error. The message is its complaint. */
+export class ToolError extends Error {
+  readonly exitCode: number | null;
+
+  constructor(complaint: string, exitCode: number | null) {
+    super(complaint);
+    this.exitCode = exitCode;
+  }
+}
+
 /** Resolves with what a program prints, or rejects with its complaint. The watchdog of the worker keeps waiting. */
 export const runTool = async (
   program: string,
@@ -69,12 +79,13 @@ export const runTool = async (
   const ends = Promise.all([text(child.stdout!), text(child.stderr!), once(child, "close")]);
   const [stdout, stderr, [code]] = await ends.finally(() => clearInterval(beats));
   if (code === 0) return stdout;
-  throw new Error(child.killed ? `it takes over ${toolMsMax / 60_000} minutes` : lastLines(stderr));
+  throw new ToolError(child.killed ? `it takes over ${toolMsMax / 60_000} minutes` : lastLines(stderr), code);
 };
 
 /** The first bytes of a file, with one character for each. */
 export const startOf = (path: string, length: number): string => {
-  const [start, fd] = [Buffer.alloc(length), openSync(path, "r")];
+  const start = Buffer.alloc(length);
+  const fd = openSync(path, "r");
   readSync(fd, start);
   closeSync(fd);
   return start.toString("latin1");

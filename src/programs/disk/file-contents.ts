@@ -89,7 +89,8 @@ export class FileContents {
     const fate = this.isSynced ? "kept" : (["lost", "kept", "torn", "torn"] as const)[random.below(4)]!;
     if (fate !== "kept") {
       const changed = [...this.#onDisk].sort(([one], [other]) => one - other);
-      const [from, to] = [Math.min(this.size, this.#sizeOnDisk), Math.max(this.size, this.#sizeOnDisk)];
+      const from = Math.min(this.size, this.#sizeOnDisk);
+      const to = Math.max(this.size, this.#sizeOnDisk);
       const keeps = fate === "lost" ? () => false : this.#tear(changed[0]?.[0] ?? 0, changed.length, random);
       const between = Math.max(from, to - 1 - random.below(to - from));
       const size = fate === "lost" ? this.#sizeOnDisk : [this.size, this.size, between][random.below(3)]!;

@@ -18,7 +18,8 @@ const newDisk = () => {
     wallMs: () => clock.nowMs,
     overflow: () => undefined,
   });
-  const [a, b] = [files.provide("/a")!, files.provide("/b")!];
+  const a = files.provide("/a")!;
+  const b = files.provide("/b")!;
   files.mount("/real");
   const create = (name: string, directory = a): FileInode => {
     const file = files.newFile(0o644);
@@ -126,7 +127,8 @@ describe("a power loss", () => {
 
   it("takes back a rename as a whole", () => {
     const found = outcomes(({ files, a, create }) => {
-      const [old, next] = [create("file"), create("next")];
+      const old = create("file");
+      const next = create("next");
       files.sync(a);
       files.rename([a, "file", next], [a, "next", undefined]);
       return () => `${a.entries.get("file") === old ? "old" : "new"} ${a.entries.has("next")}`;

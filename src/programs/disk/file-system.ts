@@ -161,7 +161,10 @@ export class FileSystem {
   /** Changes names in one atomic step. */
   rename(...namings: readonly Naming[]): void {
     const atMs = this.#site.wallMs();
-    for (const [directory] of namings) directory.modifiedMs = directory.changedMs = atMs;
+    for (const [directory] of namings) {
+      directory.modifiedMs = atMs;
+      directory.changedMs = atMs;
+    }
     this.#journal.add(atMs, namings.map((naming) => this.#name(naming)).reverse());
   }
 
@@ -185,11 +188,13 @@ export class FileSystem {
 
   /** Changes the contents of a file, and accounts for its space. */
   change<Result>(file: FileInode, change: (contents: FileContents) => Result): Result {
-    const [contents, nowMs] = [this.contentsOf(file), this.#site.wallMs()];
+    const contents = this.contentsOf(file);
+    const nowMs = this.#site.wallMs();
     if ((this.#dirty.get(file) ?? nowMs) <= nowMs - writeBackMs) this.sync(file);
     const result = this.#space.account(file, () => change(contents));
     if (this.#space.isOverflowing) this.#site.overflow();
-    file.modifiedMs = file.changedMs = nowMs;
+    file.modifiedMs = nowMs;
+    file.changedMs = nowMs;
     file.isWritten = true;
     if (!this.#dirty.has(file)) this.#dirty.set(file, file.modifiedMs);
     return result;

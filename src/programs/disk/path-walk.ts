@@ -30,7 +30,8 @@ export const walkPath = (
     if (Buffer.byteLength(name) > 255) fail("ENAMETOOLONG");
     const inode = entriesOf(at).get(name);
     if (inode?.kind === "symlink" && (followsLast || names.length > 0)) {
-      if (++links > linksMax) fail("ELOOP");
+      links++;
+      if (links > linksMax) fail("ELOOP");
       if (inode.target.startsWith("/")) trail = [];
       names.push(...inode.target.split("/").reverse());
     } else trail.push({ directory: at, name, inode, path: `${parent}/${name}` });

@@ -48,7 +48,8 @@ export class DiskCache {
   }
 
   get(key: string): string | undefined {
-    const [folder, name] = [this.#folder, digestOf(key)];
+    const folder = this.#folder;
+    const name = digestOf(key);
     const entry = folder && attempt(() => readFileSync(join(folder, name), "utf8"));
     const text = entry?.slice(name.length);
     // The checksum covers the name too, so an entry is valid only under its own key.
@@ -56,7 +57,8 @@ export class DiskCache {
   }
 
   set(key: string, text: string): void {
-    const [folder, name] = [this.#folder, digestOf(key)];
+    const folder = this.#folder;
+    const name = digestOf(key);
     if (folder === undefined) return;
     const entry = Buffer.from(digestOf(name + text) + text);
     const temporary = join(folder, `${randomUUID()}.tmp`);

@@ -35,7 +35,9 @@ const settle = (module: Evaluable, state: NonNullable<Evaluable["state"]>): void
 const readyAfter = (module: Evaluable): readonly Evaluable[] =>
   (waitingOf(module)?.importers ?? []).flatMap((importer) => {
     const waiting = waitingOf(importer);
-    if (waiting === undefined || --waiting.pendingDependencies > 0) return [];
+    if (waiting === undefined) return [];
+    waiting.pendingDependencies--;
+    if (waiting.pendingDependencies > 0) return [];
     return importer.awaits ? importer : [importer, ...readyAfter(importer)];
   });
 

@@ -7,7 +7,9 @@ import { remembered } from "./remembered.ts";
 /** Whether the package of `importer` can do without the addon `specifier`, which is at `path`. Call it outside of a process. */
 export const isOptionalAddon: (specifier: string, importer: string, path: string) => boolean = remembered(
   (specifier, importer, path) => {
-    const [user, addon] = /^[./]/.test(specifier) ? [] : [installedPackageOf(importer), installedPackageOf(path)];
+    if (/^[./]/.test(specifier)) return false;
+    const user = installedPackageOf(importer);
+    const addon = installedPackageOf(path);
     if (user === undefined || addon === undefined) return false;
     return (
       Object.hasOwn(manifestOf(user)["optionalDependencies"] ?? {}, specifier) && existsSync(join(addon, "binding.gyp"))

@@ -159,6 +159,7 @@ export const placeOf = (error: unknown): string => {
     isUsers: isUsersFile(path!),
     text: `${shortPath(path!)}:${line}`,
   }));
-  const [first, users] = [places[0], places.find(({ isUsers }) => isUsers)];
+  const first = places[0];
+  const users = places.find(({ isUsers }) => isUsers);
   return users === undefined || users === first ? (first?.text ?? "") : `${users.text} (through ${first!.text})`;
 };

@@ -87,7 +87,9 @@ export class ConnectionTimer {
   arm(): void {
     if (this.#task !== null) this.#task.work = null;
     this.#task = null;
-    const [sinceUs, keepAlive, { retryUsMax }] = [this.#unacknowledgedSinceUs, this.#keepAlive, this.#end];
+    const sinceUs = this.#unacknowledgedSinceUs;
+    const keepAlive = this.#keepAlive;
+    const { retryUsMax } = this.#end;
     if (retryUsMax === 0) return;
     // As in Linux, there are no probes while data is unacknowledged.
     if (sinceUs !== null)

@@ -246,7 +246,8 @@ export class Connection implements TimedEnd {
 
   /** As in Linux, only the end of the probes is announced by a reset, which is not retransmitted. */
   timeOut(by: "retransmissions" | "keep-alive probes"): void {
-    const [wire, { isStalled }] = [this.#wire, this.#other];
+    const wire = this.#wire;
+    const { isStalled } = this.#other;
     wire.site.remark(`the connection with ${wire.nameOf(this.peer)} times out: its ${by} get no answer`);
     this.#fail("ETIMEDOUT");
     if (by === "keep-alive probes" && wire.reaches(this.peer) && !isStalled) this.send({ kind: "reset" });

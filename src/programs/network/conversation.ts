@@ -157,7 +157,8 @@ export class Conversation {
 
   /** Shortens the writes in flight to what the kernel has taken, and says what is missing. */
   #cutWrite(side: Side, unsentBytes: number): string | undefined {
-    const [inFlight, end] = [this.#inFlight[side], this.#written[side] - unsentBytes];
+    const inFlight = this.#inFlight[side];
+    const end = this.#written[side] - unsentBytes;
     const at = inFlight.findIndex((said) => said.end > end);
     if (at < 0) return undefined;
     const [cut] = inFlight.splice(at) as [Said];

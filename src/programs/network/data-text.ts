@@ -28,13 +28,20 @@ export const splitText = (data: string, at: number): string => {
 
 const controlFrames: { readonly [opcode: number]: string } = { 8: "close", 9: "ping", 10: "pong" };
 
+/** The sizes 126 and 127 announce a longer field, which the mask follows (RFC 6455, 5.2). */
+const payloadSizeIn = (head: Buffer): { readonly size: number; readonly maskAt: number } => {
+  const short = head[1]! & 0x7f;
+  if (short < 126) return { size: short, maskAt: 2 };
+  if (short === 126) return { size: head.readUInt16BE(2), maskAt: 4 };
+  return { size: Number(head.readBigUInt64BE(2)), maskAt: 10 };
+};
+
 /** The first WebSocket frame of `data`, if it is whole. It has no text if it is binary or compressed. */
 export const frameIn = (data: string): { readonly text: string | undefined; readonly length: number } | undefined => {
   const head = Buffer.from(data.slice(0, headBytes).padEnd(14, "\0"), "latin1");
-  const [first, second] = [head[0]!, head[1]!];
-  const short = second & 0x7f;
-  const [size, maskAt] =
-    short < 126 ? [short, 2] : short === 126 ? [head.readUInt16BE(2), 4] : [Number(head.readBigUInt64BE(2)), 10];
+  const first = head[0]!;
+  const second = head[1]!;
+  const { size, maskAt } = payloadSizeIn(head);
   const start = maskAt + (second & 0x80 ? 4 : 0);
   if (start + size > data.length) return undefined;
   const masked = head.subarray(start, start + size);

@@ -41,7 +41,8 @@ export class HttpMessage {
   }
 
   read(text: string): Reading {
-    let [body, rest] = ["", text];
+    let body = "";
+    let rest = text;
     while (rest !== "" && !this.hasEnded) {
       const isData = this.#expects === "body" || this.#expects === "chunk";
       const length = isData ? Math.min(this.#leftBytes, rest.length) : rest.indexOf("\n") + 1 || rest.length;

@@ -26,7 +26,8 @@ const randomUUID = (): string => {
 };
 
 const randomInt = (first: number, second?: number): number => {
-  const [min, max] = second === undefined ? [0, first] : [first, second];
+  const min = second === undefined ? 0 : first;
+  const max = second === undefined ? first : second;
   return min + running().random.below(max - min);
 };
 

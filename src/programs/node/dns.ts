@@ -62,7 +62,9 @@ const answerLater = (name: unknown, work: () => void): void => {
 const withCallback =
   (query: NodeFunction): NodeFunction =>
   (name, ...rest) => {
-    const [options, done] = typeof rest[0] === "function" ? [undefined, rest[0]] : rest;
+    const hasOptions = typeof rest[0] !== "function";
+    const options = hasOptions ? rest[0] : undefined;
+    const done = hasOptions ? rest[1] : rest[0];
     if (typeof done !== "function") throw wrongType("callback", "function");
     const ask = query(name, options);
     answerLater(name, () => {

@@ -101,7 +101,8 @@ const simulateDateHeader = ({ ServerResponse }: Http): void => {
 };
 
 export const simulateHttp = (): void => {
-  const [http, https] = [builtin<Http>("http"), builtin<Http>("https")];
+  const http = builtin<Http>("http");
+  const https = builtin<Http>("https");
   simulateAgent(agentOwner(), http);
   simulateAgent(https, https);
   simulateParsers();

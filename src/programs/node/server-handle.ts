@@ -48,7 +48,8 @@ export class ServerHandle extends Handle {
   }
 
   #accept(connection: Connection): void {
-    if (this.#backlog++ > backlogMax) this.process.machine.leaveOut("the backlog of listen");
+    if (this.#backlog > backlogMax) this.process.machine.leaveOut("the backlog of listen");
+    this.#backlog++;
     this.process.loop.poll(() => this.#take(connection));
   }
 

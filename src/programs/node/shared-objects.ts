@@ -51,7 +51,8 @@ const restore = (object: object, descriptors: Snapshot): void => {
 const settingResets: (() => void)[] = [];
 
 const watchSettings = (): void => {
-  const [net, stream] = [builtin<typeof import("node:net")>("net"), builtin<typeof import("node:stream")>("stream")];
+  const net = builtin<typeof import("node:net")>("net");
+  const stream = builtin<typeof import("node:stream")>("stream");
   const watch = <Value>(value: Value, set: (value: Value) => void) => settingResets.push(() => set(value));
   const { defaultMaxListeners, captureRejections } = EventEmitter;
   watch({ defaultMaxListeners, captureRejections }, (values) => Object.assign(EventEmitter, values));

@@ -71,7 +71,8 @@ const subtle: { readonly [name: string]: NodeFunction } = {
   sign: async (algorithm, key, data) =>
     later(signatureOf(hashOf(algorithm, key), unlock("sign", algorithm, key, signable), data)),
   async verify(algorithm, given, signature, data) {
-    const [key, hash] = [unlock("verify", algorithm, given, signable), hashOf(algorithm, given)];
+    const key = unlock("verify", algorithm, given, signable);
+    const hash = hashOf(algorithm, given);
     const isValid =
       key.type === "secret"
         ? signatureOf(hash, key, data).equals(bytesOf(signature))
@@ -84,7 +85,8 @@ const subtle: { readonly [name: string]: NodeFunction } = {
     const secret = unlock("deriveBits", algorithm, key, /^(?:PBKDF2|HKDF)$/).export();
     if (!Number.isInteger(bits) || bits % 8 !== 0)
       throw new DOMException("length must be a multiple of 8", "OperationError");
-    const [hash, salt] = [nameOf(algorithm.hash), bytesOf(algorithm.salt)];
+    const hash = nameOf(algorithm.hash);
+    const salt = bytesOf(algorithm.salt);
     return key.algorithm.name === "PBKDF2"
       ? later(crypto.pbkdf2Sync(secret, salt, algorithm.iterations, bits / 8, hash))
       : later(bytesOf(crypto.hkdfSync(hash, secret, salt, bytesOf(algorithm.info), bits / 8)));

@@ -61,7 +61,8 @@ export const watchAssertions = ({ places, areShared, areMissing }: Assertions, r
   const look = (): void => {
     if (unseen.size === 0) return;
     const isSeen = unseen.delete(placeOf(new Error()));
-    if ((isSeen && areShared) || ++looks === looksMax) unseen.clear();
+    looks++;
+    if ((isSeen && areShared) || looks === looksMax) unseen.clear();
   };
   const own = modules();
   const builtin = own.builtin.bind(own);

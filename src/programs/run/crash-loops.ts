@@ -81,7 +81,8 @@ export class CrashLoops {
 
   /** Adds the hosts to the outcomes of the calls. */
   addTo(calls: Outcomes, machines: readonly Machine[], hasFaultStruck: boolean): Outcomes {
-    const [succeeded, broken] = [{ ...calls.succeeded }, { ...calls.broken }];
+    const succeeded = { ...calls.succeeded };
+    const broken = { ...calls.broken };
     for (const machine of machines) {
       const { node, name } = machine;
       const exits = this.#exits.get(node) ?? noExits;

@@ -53,7 +53,8 @@ export interface PlannedFault {
 
 /** Above those of the simulator's own kinds, whose decisions have the same names. */
 const firstKindNumber = 100;
-const [kindShare, faultShare] = [0.6, 0.75];
+const kindShare = 0.6;
+const faultShare = 0.75;
 /** Runs with faults are often longer than the one that was counted. */
 const stretches = [1, 1, 1, 1, 0.25, 1.5, 3];
 const steps = 4_096;

@@ -153,7 +153,8 @@ export class Faults {
   /** Half of the delays end right at a pending timer of either process. Random times rarely race with a timer. */
   #aimedMs({ node, draw, durationMsMax }: PlannedFault, { peer }: Connection): number | undefined {
     if (!draw.chance(0.5)) return undefined;
-    const [nowUs, offsetUs] = [this.#engine.nowUs(), draw.pick(timerOffsetsUs)];
+    const nowUs = this.#engine.nowUs();
+    const offsetUs = draw.pick(timerOffsetsUs);
     const endsUs = [node, peer]
       .flatMap((end) => this.#machines[end]!.process?.loop.timersDueBy(nowUs + durationMsMax * 1_000 - offsetUs) ?? [])
       .map((dueUs) => dueUs + offsetUs)
@@ -164,7 +165,8 @@ export class Faults {
   #hitMachine(fault: PlannedFault, machine: Machine): void {
     const { kind, node, durationMs, draw } = fault;
     const nowUs = this.#engine.nowUs();
-    const [at, until] = [nowUs / 1_000, (nowUs + durationMs * 1_000) / 1_000];
+    const at = nowUs / 1_000;
+    const until = (nowUs + durationMs * 1_000) / 1_000;
     if (kind === "damagedDisks") return this.#damage(fault, machine);
     if (kind === "fullDisks") return this.#fillDisk(fault, machine);
     if (kind === "descriptorLimits") return this.#limitDescriptors(fault, machine);

@@ -30,7 +30,8 @@ const withResults = (events: readonly TraceEvent[]): readonly TraceEvent[] => {
   /** By the send of a result: how long its statement took, if it overlapped with another one. */
   const overlapsMs = new Map<EventId | undefined, number>();
   const changes: Changes = new Map();
-  let [latestArrivalMs, latestResultMs] = [0, 0];
+  let latestArrivalMs = 0;
+  let latestResultMs = 0;
   for (const event of events) {
     const { id, kind, cause, at, name = "" } = event;
     const { statement, resultOf, request = "" } = storyFactsOf(event);

@@ -176,8 +176,10 @@ export class Machine implements MachineSite {
 
   #start(): void {
     const { args = [], env = {} } = this.#command;
-    const [pid, seed] = [100 + this.#starts, hashWord(this.#seed, this.#starts)];
-    if (this.#starts++ > 0) this.#engine.record("recover", this.node, "starts again");
+    const pid = 100 + this.#starts;
+    const seed = hashWord(this.#seed, this.#starts);
+    this.#starts++;
+    if (this.#starts > 1) this.#engine.record("recover", this.node, "starts again");
     const { run: file, startup } = this.host;
     const folder = startup?.folder ?? this.#run.folder;
     const process = new SimulatedProcess(this, { file, args, env, folder, startup, pid, seed });

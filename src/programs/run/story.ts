@@ -8,7 +8,8 @@ const isTold = ({ kind, path }: TraceEvent): boolean => path === storyPath || ki
 
 /** Whether two events are the starts of a request and of its response, and neither is marked as unfinished. */
 const isResponseTo = (request: TraceEvent, reply: TraceEvent): boolean => {
-  const [asked, answered] = [storyFactsOf(request), storyFactsOf(reply)];
+  const asked = storyFactsOf(request);
+  const answered = storyFactsOf(reply);
   const isStart = ({ name = "" }: TraceEvent): boolean => name.startsWith(asked.request!);
   return answered.isResponse === true && answered.request === asked.head && isStart(request) && isStart(reply);
 };
@@ -29,7 +30,8 @@ const withPromptReplies = (events: readonly TraceEvent[]): readonly TraceEvent[]
   const steps = events.filter((event) => event.kind !== "note" || storyFactsOf(event).isClose);
   const replies = new Set(
     steps.flatMap((request, at) => {
-      const [send, reply] = [steps[at + 1], steps[at + 2]];
+      const send = steps[at + 1];
+      const reply = steps[at + 2];
       const answers = request.kind === "deliver" && reply?.kind === "deliver" && reply.cause === send?.id;
       const isPrompt = answers && reply.at - request.at <= promptMsMax;
       return isPrompt && reply.node === request.peer && isResponseTo(request, reply) ? [send, reply] : [];

@@ -201,7 +201,8 @@ export class SystemRun implements BoxRun {
   }
 
   #launchDatabase(process: SimulatedProcess, database: Database): void {
-    const [{ node }, counts] = [process.machine, this.#connectionCounts];
+    const { node } = process.machine;
+    const counts = this.#connectionCounts;
     const nextName = (): string => `#${counts.set(node, (counts.get(node) ?? 0) + 1).get(node)}`;
     new DatabaseProcess(process, database, this.#machines[node]!.starts === 1, nextName);
   }
@@ -219,7 +220,8 @@ export class SystemRun implements BoxRun {
   }
 
   async #test(test: SimulatedProcess, exports: Namespace): Promise<void> {
-    const [engine, calls] = [this.#engine, this.#calls];
+    const engine = this.#engine;
+    const calls = this.#calls;
     const misused = (error: Error): never => {
       this.#undecided(withPlace(error.message, error));
       throw error;
@@ -290,7 +292,8 @@ export class SystemRun implements BoxRun {
 
   /** Keeps the test's process alive, and ends the run if a call or the test takes too long. */
   #watchTime(test: SimulatedProcess): void {
-    const [timeoutMs, calls] = [this.#timeoutMs, this.#calls];
+    const timeoutMs = this.#timeoutMs;
+    const calls = this.#calls;
     test.loop.holds++;
     calls.noteActivity();
     const check = (): void => {

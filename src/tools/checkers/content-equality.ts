@@ -76,10 +76,11 @@ const equalLists = (a: ArrayLike<unknown>, b: ArrayLike<unknown>): boolean => {
 };
 
 const equalRecords = (a: object, b: object): boolean => {
-  const [record, other] = [a, b] as { readonly [key: string]: unknown }[];
+  const record = a as { readonly [key: string]: unknown };
+  const other = b as { readonly [key: string]: unknown };
   const keys = Object.keys(a);
   if (keys.length !== Object.keys(b).length) return false;
-  for (const key of keys) if (!Object.hasOwn(b, key) || !equalContent(record![key], other![key])) return false;
+  for (const key of keys) if (!Object.hasOwn(b, key) || !equalContent(record[key], other[key])) return false;
   return true;
 };
 

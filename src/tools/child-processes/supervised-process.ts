@@ -110,7 +110,8 @@ export class SupervisedProcess {
   #read(stream: OutputStream, onLine: ProcessOptions["onLine"]): LineSplitter {
     const last = this.#lastLines[stream];
     const splitter = new LineSplitter(lineBytesMax, (line, isWhole) => {
-      if (last.push(line) > lastLinesMax) last.shift();
+      last.push(line);
+      if (last.length > lastLinesMax) last.shift();
       onLine?.(stream, line, isWhole);
     });
     this.#child?.[stream]?.on("data", (chunk: Buffer) => splitter.push(chunk)).on("end", () => splitter.end());

@@ -29,7 +29,8 @@ const drawnModule = (
     left: number,
   ) => {
     const draw = (what: string, below: number) => draws.below(`${event} ${what}`, io.self, s.value, below);
-    const [next, to] = [draw("next", 3), draw("to", 5)];
+    const next = draw("next", 3);
+    const to = draw("to", 5);
     if (left > 0 && to < names.length) io.links.send(to, left - 1);
     if (left > 1 && draw("timer", 3) === 0) io.timers.later.set(10);
     s.value = next;
@@ -74,7 +75,8 @@ const generated = (seed: number) =>
   );
 
 const stepOf = ({ kind, node = 0, peer = 0, name = "", data }: TraceEvent, at: number): readonly SavedStep[] => {
-  const [ms, process] = [at + 1, names[node]!];
+  const ms = at + 1;
+  const process = names[node]!;
   if (kind === "call") return [{ ms, step: "call", process, request: name, args: [] }];
   if (kind === "deliver") return [{ ms, step: "receive", process, from: names[peer]!, message: data }];
   if (kind === "timer") return [{ ms, step: "timer", process, timer: "later", args: [] }];

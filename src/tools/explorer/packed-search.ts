@@ -194,7 +194,8 @@ class PackedSearch {
         this.#cut = "memory";
         return;
       }
-      if (visited.add(pending[at]!, pending[at + 1]!)) this.#keep(pending[at]!, pending[at + 1]!, pending[at + 2]!);
+      const isNew = visited.add(pending[at]!, pending[at + 1]!);
+      if (isNew) this.#keep(pending[at]!, pending[at + 1]!, pending[at + 2]!);
     }
   }
 

@@ -196,7 +196,8 @@ export class Cluster {
   }
 
   #report(node: NodeProcess, sentence: string, end?: ProcessEnd): void {
-    const [stdout, stderr] = [node.lastLines("stdout"), node.lastLines("stderr")];
+    const stdout = node.lastLines("stdout");
+    const stderr = node.lastLines("stderr");
     // Stop the run, because events after the first failure say nothing about the program.
     this.scheduler.stop();
     for (const one of this.#nodes) void one.stop();

@@ -26,7 +26,8 @@ export class NodeLog {
     if (this.#buffer.length >= bufferLengthMax) this.flush();
     if (this.#newer.length < partLengthMax / 4) return;
     this.#omitted += this.#older.length;
-    [this.#older, this.#newer] = [this.#newer, ""];
+    this.#older = this.#newer;
+    this.#newer = "";
   }
 
   flush(): void {

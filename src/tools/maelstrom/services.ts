@@ -104,7 +104,8 @@ export class Services {
     if (stored !== undefined) {
       this.#store(this.#sequential, key, stored);
       this.#version++;
-      if (this.#overwritten.push({ key, before: newest }) === statesKept) this.#overwritten.shift();
+      this.#overwritten.push({ key, before: newest });
+      if (this.#overwritten.length === statesKept) this.#overwritten.shift();
     }
     this.#positions.set(caller, this.#version);
     return { body };

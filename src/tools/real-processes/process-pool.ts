@@ -155,7 +155,8 @@ export class ProcessPool {
   }
 
   #print(line: string): void {
-    if (++this.#printedLines <= printedLinesMax)
+    this.#printedLines++;
+    if (this.#printedLines <= printedLinesMax)
       process.stderr.write(`${escapeControls(line.slice(0, printedLengthMax))}\n`);
     else if (this.#printedLines === printedLinesMax + 1)
       process.stderr.write("quorate: further output of the processes is not shown.\n");

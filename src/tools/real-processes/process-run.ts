@@ -148,8 +148,10 @@ class ProcessRun {
   #isQuiescent(): boolean {
     const { isDone, isSilent, nowUs, timing, world } = this.#relay;
     const graceUs = deadlineUs(world.input.setup, 0) + lateHopsMax * timing.lagUs;
-    if (!isDone) [this.#busyUs, this.#settledUs] = [nowUs, undefined];
-    else if (isSilent || nowUs > this.#busyUs + graceUs) this.#settledUs ??= nowUs;
+    if (!isDone) {
+      this.#busyUs = nowUs;
+      this.#settledUs = undefined;
+    } else if (isSilent || nowUs > this.#busyUs + graceUs) this.#settledUs ??= nowUs;
     const isPast = this.#judgedUs > (this.#settledUs ?? Number.POSITIVE_INFINITY) + livenessPollUs;
     return isPast && !this.#judge.recorder.owes(this.#prospect);
   }

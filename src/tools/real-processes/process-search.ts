@@ -153,7 +153,8 @@ const runSeeds = async (
     // There is time for only a few runs, so from the second run on, the kinds of fault that have not occurred yet are
     // forced.
     const edits = isScreening ? [] : coveringEdits(totals.runs + uneditedRuns - 1, totals, prepared);
-    if (!(await search.add({ kind: "seed", seed, edits }))) return;
+    const goesOn = await search.add({ kind: "seed", seed, edits });
+    if (!goesOn) return;
     clock.progress(totals.runs, 0);
     if (clock.seconds > (task.processes?.newRunsSeconds ?? Number.POSITIVE_INFINITY)) return;
   }

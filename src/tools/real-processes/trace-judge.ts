@@ -38,7 +38,8 @@ export class TraceJudge {
     const { id, node = 0, incarnation = 0, at, monotonic = 0, wall = 0, path = "" } = event;
     if (kind === undefined || this.#traitors.has(node)) return;
     const isCall = kind === "request" || kind === "indication";
-    const [name, args] = isCall ? [event.name!, event.data as readonly unknown[]] : ["", []];
+    const name = isCall ? event.name! : "";
+    const args = isCall ? (event.data as readonly unknown[]) : [];
     recorder.observe({ kind, event: id, node, incarnation, at, monotonic, wall, path, name, args });
   }
 }

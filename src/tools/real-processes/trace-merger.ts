@@ -36,7 +36,8 @@ export class TraceMerger {
     this.#ids[event.id] = id;
     const cause = event.cause === undefined ? undefined : this.#ids[event.cause];
     if (event.monotonic === undefined) return { ...event, id, cause };
-    const [clock, atUs] = [this.#clocks[event.node!]!, Math.round(event.at * microseconds)];
+    const clock = this.#clocks[event.node!]!;
+    const atUs = Math.round(event.at * microseconds);
     return { ...event, id, cause, monotonic: clock.read("monotonic", atUs), wall: clock.read("wall", atUs) };
   }
 }

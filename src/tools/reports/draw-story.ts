@@ -15,8 +15,9 @@ interface Row {
   readonly diskCalls: { readonly text: string; readonly after: number }[];
 }
 
-/** A fault's request comes before it, and its retry after it. */
-const [rowsBeforeFault, rowsAfterFault] = [3, 4];
+/** The rows around a fault show the request that it hit, and the retry. */
+const rowsBeforeFault = 3;
+const rowsAfterFault = 4;
 const remarksMax = 4;
 const diskCallsMax = 4;
 const remarkLengthMax = 160;
@@ -110,7 +111,8 @@ const routineOf = (rows: readonly Row[], test: number | undefined): readonly Row
 
 /** The repetitions in crash loops: a program starts again, and fails as it did before. Any other end breaks the loop. */
 const crashLoopsOf = (rows: readonly Row[]): readonly Row[] => {
-  const [starts, breaks] = [new Map<number | undefined, Row>(), new Map<number | undefined, EventId>()];
+  const starts = new Map<number | undefined, Row>();
+  const breaks = new Map<number | undefined, EventId>();
   const rounds = rows.flatMap((row) => {
     const { id, kind, node } = row.event;
     const { exitCode = 0 } = storyFactsOf(row.event);

@@ -178,7 +178,8 @@ export const drawViolation = (run: RunToDraw, drawing: Drawing, rowsMax: number 
   const waits = waitingNotes(trace);
   const view = viewOf({ ...trace, events: [...trace.events, ...waits].sort((one, other) => one.id - other.id) });
   const named = namedIn(clause, trace.header);
-  const [isLink, isWanted] = [linksOf(trace, port), wantedIn(trace, marked, named, port)];
+  const isLink = linksOf(trace, port);
+  const isWanted = wantedIn(trace, marked, named, port);
   const all = stepsOf({ view, changes: states?.changes(named) ?? new Map(), inputs, isLink, isWanted, last });
   const knowsChanges = states?.isComplete === true;
   const cited = new Set(waits.map(({ id }) => id));

@@ -42,7 +42,8 @@ describe("randomSearch", () => {
   it("a limit on steps ends shrinking at the same counterexample, however often the clock is read", () => {
     const shrunk = (shrinkStepsMax: number, more = {}) =>
       randomSearch(broken, { runs: 200, shrinkStepsMax, ...more }).counterexamples.get("PL2")!;
-    const [few, many] = [shrunk(100), shrunk(1e9)];
+    const few = shrunk(100);
+    const many = shrunk(1e9);
     expect([few.reachedStepsMax, many.reachedStepsMax]).toEqual([true, undefined]);
     expect(few.events).toBeGreaterThan(many.events);
     expect(shrunk(100, { shrinkExpired: () => false }).source).toEqual(few.source);

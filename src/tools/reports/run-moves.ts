@@ -61,7 +61,8 @@ const refuseMalformed = (move: Move | Lie, name: string): void => {
 
 /** Why a lie that was sent is not in transit. */
 const notSentError = ({ from, to }: Lie, { run }: Progress): UsageError => {
-  const [sender, receiver] = [idOf(from, run.snapshot.names), idOf(to, run.snapshot.names)];
+  const sender = idOf(from, run.snapshot.names);
+  const receiver = idOf(to, run.snapshot.names);
   const isCutOff = run.pending.some(({ item }) => {
     if (item.kind !== "end" || item.fault.kind !== "partition") return false;
     const { left, right } = item.fault;

@@ -119,7 +119,8 @@ export const hashOfProgram = async (
   loaded: readonly string[],
   entries: readonly string[] = [],
 ): Promise<string> => {
-  const [folder, own] = [dirname(path), installedPackageOf(path)];
+  const folder = dirname(path);
+  const own = installedPackageOf(path);
   const isForeign = (file: string): boolean => ![undefined, own].includes(installedPackageOf(file));
   const isRead = (file: string): boolean => !isForeign(file) && isUsersCode(file);
   // If the bundler refuses a file, go on without its static imports, because Node may still be able to run it.

@@ -47,7 +47,8 @@ const transform = (code: string, options: TransformOptions): Promise<TransformRe
 
 /** Replaces parts of the code, and moves nothing else, so that its source map stays valid. */
 const overwritten = (code: string, parts: readonly (readonly [from: number, to: number, text?: string])[]): string => {
-  let [result, end] = ["", 0];
+  let result = "";
+  let end = 0;
   for (const [from, to, text = ""] of parts.toSorted(([one], [other]) => one - other)) {
     result += code.slice(end, from) + text + code.slice(from + text.length, to).replace(/[^\n]/g, " ");
     end = to;

@@ -46,6 +46,7 @@ export const withEsbuild = async <Result>(use: (esbuild: Esbuild) => Promise<Res
   } catch (thrown) {
     throw errorOf(thrown as Partial<BuildFailure>);
   } finally {
-    if (--pending === 0) idleTimer = setTimeout(() => void esbuild?.stop(), idleMs).unref();
+    pending--;
+    if (pending === 0) idleTimer = setTimeout(() => void esbuild?.stop(), idleMs).unref();
   }
 };

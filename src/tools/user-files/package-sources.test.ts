@@ -41,7 +41,8 @@ it("ignores documents, types, unused packages and the packages of one platform",
 });
 
 it("ignores the layout of node_modules", async () => {
-  const [queueFolder, driverFolder] = ["node_modules/.pnpm/q/node_modules", "node_modules/.pnpm/d/node_modules"];
+  const queueFolder = "node_modules/.pnpm/q/node_modules";
+  const driverFolder = "node_modules/.pnpm/d/node_modules";
   const linked = await hashOf(
     { ...main, ...below(`${queueFolder}/queue`, queue), ...below(`${driverFolder}/@db/driver`, driver) },
     { "node_modules/queue": `${queueFolder}/queue`, [`${queueFolder}/@db/driver`]: `${driverFolder}/@db/driver` },

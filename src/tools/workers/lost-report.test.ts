@@ -16,7 +16,9 @@ const lostBy = (reason: WorkerLostError["reason"]) => new WorkerLostError(reason
 
 const pulseIn = (activity: keyof typeof activities): Int32Array => {
   const pulse = makePulse();
-  [pulse[pulseRuns], pulse[pulsePhase], pulse[pulseActivity]] = [7, phaseRunning, activities[activity]];
+  pulse[pulseRuns] = 7;
+  pulse[pulsePhase] = phaseRunning;
+  pulse[pulseActivity] = activities[activity];
   return pulse;
 };
 
@@ -27,7 +29,8 @@ it.each([
   ["silent", "judging", "unknown", "checking the history of one run took more than 5 s"],
   ["silent", "none", "unknown", "one step outside the handlers took more than 5 s"],
 ] as const)("a %s worker in %s gives %s in run, explore and matrix", (reason, activity, verdict, clause) => {
-  const [lost, pulse] = [lostBy(reason), pulseIn(activity)];
+  const lost = lostBy(reason);
+  const pulse = pulseIn(activity);
   const reports = [lostReport(task, note, lost, pulse, 5), lostExploration(task, lost, pulse, note, 5)];
   for (const last of [...reports.map(({ verdicts }) => verdicts.at(-1)), lostCell(task, names, lost, pulse, note, 5)])
     expect(last).toMatchObject({ verdict, clause: expect.stringContaining(clause) });
@@ -36,7 +39,8 @@ it.each([
 });
 
 it("a loop is reported with the seed of its run, but a cell prefers a violation that was found before", () => {
-  const [lost, pulse] = [lostBy("silent"), pulseIn("handler")];
+  const lost = lostBy("silent");
+  const pulse = pulseIn("handler");
   const { clause, replay } = lostReport(task, note, lost, pulse, 5).violations[0]!;
   const seeds = [replay, lostCell(task, names, lost, pulse, note, 5)!.replay].map((text) => parseReplay(text!).source);
   expect([clause, ...seeds]).toMatchObject([expect.stringContaining("seed 17"), { seed: 17 }, { seed: 8 }]);

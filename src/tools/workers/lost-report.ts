@@ -24,7 +24,8 @@ export const heapMegabytesMax = 4_096;
  * Explains the loss of a worker: an error of the scenario's author, or an internal error if the scenario is in the lab.
  */
 export const lossError = (lost: WorkerLostError, scenario: ScenarioReference, stepSeconds: number): CliError => {
-  const [code, name] = scenario.kind === "file" ? [exitUsage, scenario.path] : [exitFault, scenario.id];
+  const code = scenario.kind === "file" ? exitUsage : exitFault;
+  const name = scenario.kind === "file" ? scenario.path : scenario.id;
   if (lost.reason === "silent" || lost.reason === "stalled")
     return new CliError(
       code,

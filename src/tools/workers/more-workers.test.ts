@@ -10,7 +10,8 @@ const stepSeconds = 4;
 const campaign = () => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
-  const [pulse, events] = [makePulse(), [] as string[]];
+  const pulse = makePulse();
+  const events = [] as string[];
   pulse[pulseRuns] = 1;
   const pool = { run: async () => events.push("start"), close: async () => void events.push("end") };
   const end = addWorkers({} as RunTask, { name: "team", workers: 2 }, pulse, stepSeconds, () => pool);

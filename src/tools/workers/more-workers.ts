@@ -27,7 +27,10 @@ export const addWorkers = (
   const tickets = new BigInt64Array(new SharedArrayBuffer(8));
   let pool: Pool | undefined;
   let ended: Promise<unknown> = Promise.resolve();
-  let [seenBeat, busyMs, stalledMs, startAtMs] = [0, 0, 0, aloneMsMax];
+  let seenBeat = 0;
+  let busyMs = 0;
+  let stalledMs = 0;
+  let startAtMs = aloneMsMax;
   const start = (): void => {
     pool = newPool(team.workers - 1);
     for (let worker = 0; worker < team.workers - 1; worker++) {
@@ -39,8 +42,10 @@ export const addWorkers = (
   const stop = (): void => {
     if (pool === undefined) return;
     ended = Promise.all([ended, pool.close()]);
+    pool = undefined;
+    busyMs = 0;
     // Back off: if slow steps are frequent, new workers would end before they have loaded.
-    [pool, busyMs, startAtMs] = [undefined, 0, 2 * startAtMs];
+    startAtMs *= 2;
   };
   const timer = setInterval(() => {
     if (Atomics.load(campaign, pulseRuns) === 0) return;

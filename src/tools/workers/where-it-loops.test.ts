@@ -14,7 +14,8 @@ const started = async (code: string): Promise<Worker> => {
 
 it("the line comes from the given worker, and other workers keep running", async () => {
   const looping = (name: string) => started(`for (;;);\n//# sourceURL=file:///mine/${name}.ts`);
-  const [one, other] = [await looping("one"), await looping("other")];
+  const one = await looping("one");
+  const other = await looping("other");
   const idle = await started('parentPort.on("message", (text) => parentPort.postMessage(text));');
   expect([await whereItLoops(one.threadId), await whereItLoops(other.threadId)]).toEqual(["one.ts:1", "other.ts:1"]);
   idle.postMessage("awake");

@@ -181,7 +181,8 @@ export class WorkerPool {
     message: string,
     more: { readonly cause?: Error; readonly place?: string | undefined } = {},
   ): Promise<void> {
-    if (!this.#members.delete(member)) return;
+    if (!this.#members.has(member)) return;
+    this.#members.delete(member);
     member.task?.reject(new WorkerLostError(reason, message, more));
     member.task = null;
     this.#rest();

@@ -140,7 +140,8 @@ it("quorate maelstrom test has the settings and limits of each challenge", async
 });
 
 type Call = readonly [at: number, client: number, f: string, value: unknown, more?: Partial<HistoryEvent>];
-const [final, timeout] = [{ final: true }, { type: "info", error: "timeout" }] as const;
+const final = { final: true };
+const timeout = { type: "info", error: "timeout" };
 
 it.each<[string, string, Call[]]>([
   [

@@ -71,6 +71,9 @@ typedef struct {
 
 enum { HEARTBEAT_NS = 250000000 };
 
+// By this code, `library.ts` sees that a server loads the library.
+enum { UNSUPERVISED_EXIT_CODE = 93 };
+
 World *world;
 _Thread_local Task *self;
 int turn_ended;
@@ -428,7 +431,10 @@ static void serve_commands(void) {
 static void become_supervisor(void) {
   const char *socket_path = getenv("QUORATE_SOCKET");
   const char *given_folder = getenv("QUORATE_FOLDER");
-  require(socket_path && given_folder, "only quorate can preload this library");
+  if (!socket_path || !given_folder) {
+    dprintf(STDERR_FILENO, "only quorate can preload this library\n");
+    _exit(UNSUPERVISED_EXIT_CODE);
+  }
   folder = strdup(given_folder);
   strncpy(address.sun_path, socket_path, sizeof address.sun_path - 1);
   unsetenv("LD_PRELOAD");

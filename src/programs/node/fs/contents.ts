@@ -58,7 +58,8 @@ const writeAll = (fd: number, bytes: Uint8Array): void => {
 
 export const copyFile = (path: PathLike, dest: PathLike, mode = 0): void =>
   systemCall("copyfile", path, dest, () => {
-    const [source, known] = [inodeAt(path), placeAt(dest).inode];
+    const source = inodeAt(path);
+    const known = placeAt(dest).inode;
     const isExclusive = (mode & COPYFILE_EXCL) !== 0;
     if (isExclusive && known !== undefined) fail("EEXIST");
     if (source.kind === "directory" || known?.kind === "directory") fail("EISDIR");

@@ -110,7 +110,8 @@ export const rmdir = (path: PathLike): void => onPath("rmdir", path, () => remov
 
 const rename: NodeFunction = (path, dest) =>
   systemCall("rename", path, dest, () => {
-    const [from, to] = [placeAt(path, false), placeAt(dest, false)];
+    const from = placeAt(path, false);
+    const to = placeAt(dest, false);
     const { inode = fail("ENOENT") } = from;
     if (to.inode === inode) return;
     if (inode.kind !== "directory" && pathText(dest).endsWith("/")) fail("ENOTDIR");

@@ -33,7 +33,8 @@ const cpSyncCheckPaths: NodeFunction = (from: PathLike, to: PathLike, follows, r
     throw Object.assign(new Error(`${text}: ${from} to ${to}`), { code: `ERR_FS_${code}` });
   };
   const source = systemCall(follows ? "stat" : "lstat", from, undefined, () => inodeAt(from, follows));
-  const [known, isDirectory] = [lookUp(to, follows), source.kind === "directory"];
+  const known = lookUp(to, follows);
+  const isDirectory = source.kind === "directory";
   if (source === known) reject("CP_EINVAL", "src and dest cannot be the same");
   if (known !== undefined && isDirectory !== (known.kind === "directory"))
     if (isDirectory) reject("CP_DIR_TO_NON_DIR", "Cannot overwrite non-directory with directory");

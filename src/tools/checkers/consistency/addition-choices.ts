@@ -29,7 +29,9 @@ export function* choicesOf(stocks: readonly Stock[], sum: bigint, budget: Budget
   bounds.reverse();
   const counts: number[] = [];
   let rest = sum;
-  while (--budget.steps >= 0) {
+  for (;;) {
+    budget.steps--;
+    if (budget.steps < 0) return;
     budget.deadline.tick();
     const [least, most] = bounds[counts.length]!;
     const isWithin = least <= rest && rest <= most;

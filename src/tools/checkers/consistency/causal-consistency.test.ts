@@ -243,7 +243,8 @@ describe("random histories with unique values", () => {
       const atOwn = { initial: 0, replicaOf: ({ process }: Op) => process };
       expect(checkCausalConsistency(one, initial).verdict, `seed ${seed}`).toBe("holds");
       expect(checkReadYourWrites(one, initial).verdict, `seed ${seed}`).not.toBe("violated");
-      const [follows, writes] = [checkWritesFollowReads(one, atOwn), checkMonotonicWrites(one, atOwn)];
+      const follows = checkWritesFollowReads(one, atOwn);
+      const writes = checkMonotonicWrites(one, atOwn);
       expect([follows.verdict, writes.verdict], `seed ${seed}`).not.toContain("violated");
       if (writes.verdict === "holds") seen.monotonicWrites++;
       if (follows.verdict === "holds") seen.writesFollowReads++;

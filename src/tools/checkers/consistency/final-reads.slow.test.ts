@@ -22,7 +22,8 @@ it("a correct counter with decrements and hundreds of timeouts holds", () => {
   const draw = drawing(1);
   let sum = 0;
   const lines = Array.from({ length: 1_500 }, (): Lines => {
-    const [lot, delta] = [draw(8), draw(10) - 5];
+    const lot = draw(8);
+    const delta = draw(10) - 5;
     if (lot > 5) return call(1, "read", null, sum);
     if (lot > 0) sum += delta;
     return lot < 2 ? timedOut(0, "add", delta) : call(0, "add", delta);

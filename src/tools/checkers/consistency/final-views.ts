@@ -138,8 +138,9 @@ export class FinalViews {
       if (delta === 0) continue;
       const due = firstWhere(finals, (read) => invoked[read]! > returned[at]!);
       const key = `${due} ${delta}`;
-      if (byKey.get(key)?.members.push(at) === undefined)
-        byKey.set(key, { amount: unitsOf(delta, places), due, members: [at] });
+      const group = byKey.get(key);
+      if (group === undefined) byKey.set(key, { amount: unitsOf(delta, places), due, members: [at] });
+      else group.members.push(at);
     }
     const groups = [...byKey.values()];
     const invokedBefore = (rank: number): number => firstWhere(groups, ({ members }) => invoked[members[0]!]! > rank);

@@ -3,7 +3,8 @@
  * true for all later items.
  */
 export const firstWhere = <Item>(items: ArrayLike<Item>, test: (item: Item) => boolean): number => {
-  let [from, to] = [0, items.length];
+  let from = 0;
+  let to = items.length;
   while (from < to) {
     const middle = (from + to) >> 1;
     if (test(items[middle]!)) to = middle;

@@ -8,7 +8,8 @@ import { checkDelivery } from "./queue-delivery.ts";
 
 type Call = Operation<DeliveryInput, readonly number[]>;
 
-const [unordered, total] = [{ model: "unordered-queue" }, { model: "total-queue" }];
+const unordered = { model: "unordered-queue" };
+const total = { model: "total-queue" };
 
 it("a delivery does not account for an enqueue that began after it", () => {
   const retried = [timedOut(0, "enqueue", 1), call(1, "dequeue", null, 1), call(0, "enqueue", 1)];

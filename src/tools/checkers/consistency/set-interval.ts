@@ -11,6 +11,7 @@ import { describe } from "../../../model/plain/plain.ts";
 import { Deadline } from "../deadline.ts";
 import { type EndpointOrder, endpointOrder } from "../endpoint-order.ts";
 import type { History, Operation } from "../history.ts";
+import { listAt } from "../list-at.ts";
 import type { SetInput, SetOutput } from "../specifications/collection-operations.ts";
 import { firstWhere } from "./first-where.ts";
 import { type IntervalCulprit, type IntervalOptions, type IntervalVerdict, noViolation } from "./interval-verdict.ts";
@@ -152,8 +153,7 @@ class SetReads<V extends string | number> {
     const changes = isShown ? element.adds : element.removes;
     const change = changes[floor === start ? 0 : firstWhere(changes, (one) => one.returnedMax > invoked[floor]!)]?.at;
     if (change === undefined || invoked[change]! > returned[read]!) return undefined;
-    if (this.#keepsShown && change > element.floor && this.#shown.get(read)?.push([element, change]) === undefined)
-      this.#shown.set(read, [[element, change]]);
+    if (this.#keepsShown && change > element.floor) listAt(this.#shown, read).push([element, change]);
     return change;
   }
 

@@ -40,7 +40,8 @@ export class VersionKnowledge {
 
   /** Whether both writes belong to one session, and the first completed before the second. */
   isEarlierOfSession(first: number, second: number): boolean {
-    const [a, b] = [this.#accesses[first]!, this.#accesses[second]!];
+    const a = this.#accesses[first]!;
+    const b = this.#accesses[second]!;
     return a.session === b.session && a.position < b.position && a.isDetermined;
   }
 

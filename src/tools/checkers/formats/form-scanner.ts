@@ -76,7 +76,8 @@ export abstract class FormScanner {
 
   /** Parses a nested value, enforcing the nesting limit. */
   protected nested<Value>(read: () => Value): Value {
-    if (++this.#depth > depthMax) throw this.source.error(`nested more than ${depthMax} deep`, this.at);
+    this.#depth++;
+    if (this.#depth > depthMax) throw this.source.error(`nested more than ${depthMax} deep`, this.at);
     const value = read();
     this.#depth--;
     return value;

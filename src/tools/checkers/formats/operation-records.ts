@@ -177,7 +177,10 @@ const eventsOf = (source: SourceText, reading: Reading, record: RecordFields, fo
   const unread = reading.countUnread(record.unread);
   if (unread !== undefined) call.unread = unread;
   const extras = reading.extrasOf(fields, record.unread);
-  if (extras !== undefined) call.callExtras = call.answerExtras = extras;
+  if (extras !== undefined) {
+    call.answerExtras = extras;
+    call.callExtras = extras;
+  }
   const event = {
     ...shared,
     ...completion,

@@ -65,7 +65,8 @@ export class Reading {
     let others: string[] | undefined;
     for (const name of names) {
       const field = this.#unread.get(name) ?? { count: 0, isMetadata: isMetadata(name) || this.#ignored.has(name) };
-      if (field.count++ === 0) this.#unread.set(name, field);
+      if (field.count === 0) this.#unread.set(name, field);
+      field.count++;
       if (!field.isMetadata) others = [...(others ?? []), name];
     }
     return others;

@@ -62,7 +62,10 @@ export class ConfigurationTable {
     this.#tuples.set(tuple, entry * this.#width);
     this.#siblings[entry] = latest + 1;
     this.#slots[slot] = entry + 1;
-    if (latest < 0 && ++this.#cores * 2 > this.#slots.length) this.#growSlots();
+    if (latest < 0) {
+      this.#cores++;
+      if (this.#cores * 2 > this.#slots.length) this.#growSlots();
+    }
     return entry;
   }
 

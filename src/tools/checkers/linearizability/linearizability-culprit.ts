@@ -8,7 +8,7 @@ import { outputDifference } from "../output-difference.ts";
 import { describeOperation, illegal, type Specification, SpecificationError } from "../specifications/specification.ts";
 import type { AppendOrder, AppendSearch } from "./append-search.ts";
 import { Linearization, type LongestLinearization } from "./linearization.ts";
-import { RegisterPart } from "./register-part.ts";
+import { RegisterPart, type RegisterViolation } from "./register-part.ts";
 import { noState, type Transitions } from "./transitions.ts";
 import type { ZoneVerdict } from "./zones.ts";
 
@@ -66,8 +66,8 @@ export interface Violation<State, Input, Output> {
   readonly members: readonly number[];
   /** The legal order that got furthest through the history before the search failed. */
   readonly longest: LongestLinearization;
-  /** Operations known to contradict each other, regardless of the rest of the history. */
-  readonly suspects?: readonly number[];
+  /** Set if the zone algorithm found the violation. Its suspects contradict each other, whatever the others did. */
+  readonly zones?: RegisterViolation;
   /** Set if `AppendSearch` found the violation. */
   readonly appends?: AppendSearch;
   /** The step budget for shrinking. */
@@ -144,10 +144,10 @@ class CulpritShrinker<State, Input, Output> {
   }
 
   #reportUnshrunk(whole: Core): Culprit<State, Input, Output> {
-    const { longest, suspects } = this.#violation;
+    const { longest, zones } = this.#violation;
     const { order, state } = longest;
     // The zone algorithm may have found no order although there is one, so an empty order says nothing.
-    if (order.length === 0 && suspects !== undefined) return this.#reportSuspects(whole, suspects);
+    if (order.length === 0 && zones !== undefined) return this.#reportSuspects(whole, zones.suspects);
     return this.#report(whole, false, { start: whole.starts[0]!, order, state }, whole);
   }
 
@@ -161,11 +161,11 @@ class CulpritShrinker<State, Input, Output> {
 
   #shrink(whole: Core): Culprit<State, Input, Output> {
     const suspectsOnly = this.#suspectsOnly(whole);
-    const { appends, suspects } = this.#violation;
+    const { appends, zones } = this.#violation;
     const isLong = whole.required.length > (appends === undefined ? uncutMax : appendsUncutMax);
     const needsCut = suspectsOnly === undefined && isLong;
     const suffix = needsCut ? this.#withoutPrefix(whole) : whole;
-    if (needsCut && suffix === whole && suspects !== undefined) return this.#reportSuspects(whole, suspects);
+    if (needsCut && suffix === whole && zones !== undefined) return this.#reportSuspects(whole, zones.suspects);
     if (suffix === whole) this.#appends = appends;
     const { core, minimal } = shrinkCore(suspectsOnly ?? suffix, {
       kept: new Set([this.#misfit]),
@@ -202,9 +202,7 @@ class CulpritShrinker<State, Input, Output> {
    * there are none, if they have too many sources, or if they are not shown to fail on their own.
    */
   #suspectsOnly({ starts, required, optional }: Core): Core | undefined {
-    const { order, specification, suspects } = this.#violation;
-    if (suspects === undefined) return undefined;
-    const kept = RegisterPart.of(order, specification, [...required, ...optional])?.withSources(suspects, uncutMax);
+    const kept = this.#violation.zones?.suspectsWithSources;
     if (kept === undefined) return undefined;
     const isSuspect = (member: number): boolean => kept.has(member);
     const core = { starts, required: required.filter(isSuspect), optional: optional.filter(isSuspect) };
@@ -267,7 +265,7 @@ class CulpritShrinker<State, Input, Output> {
 
   #decideByZones({ starts, required, optional }: Core, endRank: number): ZoneVerdict | undefined {
     const { order, specification, transitions } = this.#violation;
-    if (this.#violation.suspects === undefined || starts.length !== 1) return undefined;
+    if (this.#violation.zones === undefined || starts.length !== 1) return undefined;
     if (starts[0] !== transitions.stateOf(specification.init())) return undefined;
     const members = [...required, ...optional].sort((a, b) => a - b);
     this.#stepsLeft -= members.length;

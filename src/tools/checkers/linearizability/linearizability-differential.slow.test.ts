@@ -265,7 +265,8 @@ describe.each(["", null])("AppendSearch with the initial value %j", (initial) =>
   const pieces = ["a", "b", "ab", "c", "d", ""];
   const shape: Shape<KeyValueInput<string>, string | boolean | null> = {
     input: (draw) => {
-      const [kind, piece] = [draw(7), pieces[draw(pieces.length)]!];
+      const kind = draw(7);
+      const piece = pieces[draw(pieces.length)]!;
       if (kind < 2) return { kind: "get", key: 0 };
       return kind < 4 ? { kind: "put", key: 0, value: piece } : { kind: "append", key: 0, suffix: piece };
     },

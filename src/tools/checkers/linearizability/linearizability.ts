@@ -367,9 +367,10 @@ class Check<State, Input, Output> {
 
   #violatedByZones(
     part: Part<State, Input, Output>,
-    { misfit, order, suspects }: RegisterViolation,
+    zones: RegisterViolation,
   ): LinearizabilityVerdict<State, Input, Output> {
-    return this.#violated(part, { order, state: this.#stateAfter(order), misfit }, { suspects });
+    const { misfit, order } = zones;
+    return this.#violated(part, { order, state: this.#stateAfter(order), misfit }, { zones });
   }
 
   #stateAfter(order: readonly number[]): number {
@@ -387,7 +388,7 @@ class Check<State, Input, Output> {
   #violated(
     { key, members }: Part<State, Input, Output>,
     longest: LongestLinearization,
-    known: Pick<Violation<State, Input, Output>, "suspects" | "appends"> = {},
+    known: Pick<Violation<State, Input, Output>, "zones" | "appends"> = {},
   ): LinearizabilityVerdict<State, Input, Output> {
     const culprit = explainViolation({
       specification: this.#specification,

@@ -10,6 +10,9 @@ import { decideByZones, type ZoneVerdict } from "./zones.ts";
  */
 const probesMax = 4;
 
+/** With more sources than this, a counterexample is shorter if it starts in the middle of the history. */
+const sourcesMax = 24;
+
 const readOnlyKinds: ReadonlySet<string> = new Set(["read", "differs", "nothing"]);
 
 /** A violation found by the zone algorithm. Operations are indices into the whole history. */
@@ -28,6 +31,8 @@ export interface RegisterViolation {
   readonly isFirst: boolean;
   /** Operations that contradict each other, including `misfit`. */
   readonly suspects: readonly number[];
+  /** The suspects, and the writes that their compare-and-sets rely on. Undefined if there are too many such writes. */
+  readonly suspectsWithSources: ReadonlySet<number> | undefined;
 }
 
 interface DecisionOptions {
@@ -118,9 +123,9 @@ export class RegisterPart<Input, Output> {
     let high = returned[this.#lastOf(found)]!;
     for (let probes = probesMax; low < high; probes--) {
       const middle = probes > 0 ? high - 1 : (low + high) >> 1;
-      const suspects = this.decide(middle);
-      if (suspects.kind === "violated") {
-        found = suspects.suspects;
+      const verdict = this.decide(middle);
+      if (verdict.kind === "violated") {
+        found = verdict.suspects;
         high = Math.min(middle, returned[this.#lastOf(found)]!);
       } else low = middle + 1;
     }
@@ -129,15 +134,16 @@ export class RegisterPart<Input, Output> {
     if (!isFirst) before = this.decide(high - 1, { ignoresFailed: true });
     const misfit = byReturn.find((member) => returned[member] === high)!;
     const order = before.kind === "holds" ? before.order : [];
-    return { misfit, isFirst, order, suspects: [...new Set([...found, misfit])] };
+    const suspects = [...new Set([...found, misfit])];
+    return { misfit, isFirst, order, suspects, suspectsWithSources: this.#withSources(suspects, high) };
   }
 
   /**
    * Adds the sources of each compare-and-set, which are the writes of the value that it expects, and then theirs. Without
-   * them it could never succeed, and a counterexample would blame a correct read of its value. Returns `undefined` if
-   * there are more than `sourcesMax`.
+   * them it could never succeed, and a counterexample would blame a correct read of its value. Only writes that
+   * were invoked before `endRank` count.
    */
-  withSources(suspects: readonly number[], sourcesMax: number): ReadonlySet<number> | undefined {
+  #withSources(suspects: readonly number[], endRank: number): ReadonlySet<number> | undefined {
     const all = new Set(suspects);
     if (!this.#accesses.some(({ kind }) => kind === "update")) return all;
     const values = new Interner<unknown>();
@@ -146,6 +152,7 @@ export class RegisterPart<Input, Output> {
     for (const [at, member] of this.#members.entries()) {
       const access = this.#accesses[at]!;
       if (access.kind !== "write" && access.kind !== "update") continue;
+      if (this.#order.invoked[member]! > endRank) continue;
       const value = values.idOf(access.value);
       writersOf[value] ??= [];
       writersOf[value].push(member);

@@ -31,7 +31,8 @@ class ReturnsAfter {
 
   /** A write that is invoked after `start` and completes before `end`, or -1. */
   between(start: number, end: number): number {
-    let [low, high] = [0, this.#calls.length];
+    let low = 0;
+    let high = this.#calls.length;
     while (low < high) {
       const middle = (low + high) >> 1;
       if (this.#calls[middle]! > start) high = middle;

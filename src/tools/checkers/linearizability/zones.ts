@@ -164,11 +164,10 @@ class Zones {
       }
     }
     if (forked.length === 0) return;
-    const evidence = forked.flatMap((version) => [...this.#evidenceFor([version]), ...this.#revealingRead(version)]);
-    throw new Contradiction([
-      ...evidence,
-      ...(predecessor[forked[0]!]! > 0 ? [writers[predecessor[forked[0]!]!]!] : []),
-    ]);
+    const evidence = forked.flatMap((version) => [writers[version]!, ...this.#revealingRead(version)]);
+    const replaced = predecessor[forked[0]!]!;
+    if (replaced !== initialVersion) evidence.push(writers[replaced]!);
+    throw new Contradiction(evidence);
   }
 
   #chains(): readonly Chain[] {
@@ -201,7 +200,8 @@ class Zones {
     const { writers } = this.#versions;
     const versions: number[] = [];
     const operations: number[] = [];
-    let [first, last] = [-1, -1];
+    let first = -1;
+    let last = -1;
     // The initial value counts as written before rank 0.
     let firstReturn = start === initialVersion ? -1 : never;
     let lastCall = -1;
@@ -212,8 +212,14 @@ class Zones {
         for (const at of group) if (returned[at]! < lastCall) this.#contradict([last, at], versions);
         for (const at of group) {
           operations.push(at);
-          if (returned[at]! < firstReturn) [firstReturn, first] = [returned[at]!, at];
-          if (invoked[at]! > lastCall) [lastCall, last] = [invoked[at]!, at];
+          if (returned[at]! < firstReturn) {
+            firstReturn = returned[at]!;
+            first = at;
+          }
+          if (invoked[at]! > lastCall) {
+            lastCall = invoked[at]!;
+            last = at;
+          }
         }
       }
     }
@@ -264,7 +270,8 @@ class Zones {
   #placed(chains: readonly Chain[]): Placement {
     const forward = chains.filter(isForward).sort((a, b) => a.firstReturn - b.firstReturn);
     for (let at = 1; at < forward.length; at++) {
-      const [a, b] = [forward[at - 1]!, forward[at]!];
+      const a = forward[at - 1]!;
+      const b = forward[at]!;
       if (b.firstReturn < a.lastCall) {
         this.#contradict([a.first, a.last, b.first, b.last], a.versions, b.versions);
       }
@@ -302,7 +309,8 @@ class Zones {
  * Finds the last chain in `forward` whose `firstReturn` is before `rank`. `forward` must be sorted by `firstReturn`.
  */
 const lastBefore = (forward: readonly Chain[], rank: number): Chain | undefined => {
-  let [low, high] = [0, forward.length];
+  let low = 0;
+  let high = forward.length;
   while (low < high) {
     const middle = (low + high) >> 1;
     if (forward[middle]!.firstReturn < rank) low = middle + 1;

@@ -19,7 +19,9 @@ const historyOf = (seed: number, length: number, amountMax: number, lostAt = -1)
     const call = { process: at, invokedAt: at - draw(4) };
     const returnedAt = at + draw(4);
     if (at !== lostAt && draw(2) === 0) return { ...call, returnedAt, input: { kind: "read" }, output: [...balances] };
-    const [from, amount, fate] = [draw(3), 1 + draw(amountMax), at === lostAt ? 2 : draw(40)];
+    const from = draw(3);
+    const amount = 1 + draw(amountMax);
+    const fate = at === lostAt ? 2 : draw(40);
     const to = (from + 1 + draw(2)) % 3;
     if (fate !== 0 && at !== lostAt) {
       balances[from]! -= amount;
@@ -69,7 +71,9 @@ const crowdedHistory = (seed: number): History<never, never> => {
   return Array.from({ length: 14 }, (_, at) => {
     const call = { process: at, invokedAt: at - draw(4) };
     const returnedAt = at + draw(4);
-    const [from, to, amount] = [draw(4), draw(4), 1 + draw(2)];
+    const from = draw(4);
+    const to = draw(4);
+    const amount = 1 + draw(2);
     const now = states.at(-1)!;
     if (at === staleAt || draw(3) === 0)
       return {

@@ -89,7 +89,8 @@ const findStrangeAccount: NonNullable<HistoryModel<unknown, BankInput, ReadResul
       (name) => !Object.hasOwn(others, name) && !named.has(name) && balanceOf(accounts as Accounts, name) !== 0,
     );
   for (const one of reads) {
-    const [added, lost] = [strangeIn(one.output!, first), strangeIn(first, one.output!)];
+    const added = strangeIn(one.output!, first);
+    const lost = strangeIn(first, one.output!);
     if (added === undefined && lost === undefined) continue;
     const what = added === undefined ? `lacks the account ${lost}` : `shows the unknown account ${added}`;
     const sentence = `a read of process ${one.process} ${what}, which no transfer names`;

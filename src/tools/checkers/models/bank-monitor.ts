@@ -74,7 +74,9 @@ const problemOf = (
     accounts && names.map((name, at) => unitsOf(minus(balanceOf(accounts, name), base[at]!)));
   const moves = inputs.map((input): Move => {
     if (input.kind === "read" || input.from === input.to) return noMove;
-    const [from, to, amount] = [numbers.get(input.from)!, numbers.get(input.to)!, unitsOf(input.amount)];
+    const from = numbers.get(input.from)!;
+    const to = numbers.get(input.to)!;
+    const amount = unitsOf(input.amount);
     return amount < 0 ? { from: to, to: from, amount: -amount } : { from, to, amount };
   });
   // A very large floor may be rounded. That is harmless, because the transfers are then too small to reach it.

@@ -1,7 +1,8 @@
 import type { NodeId } from "../../../model/index.ts";
 
 /** Private-use characters that delimit a list of process ids in a message. */
-const [begin, end] = ["\uE000", "\uE001"];
+const begin = "\uE000";
+const end = "\uE001";
 
 /**
  * A placeholder for process names in a violation message: `${processNames(2)} waits` is displayed as "id3 waits" if

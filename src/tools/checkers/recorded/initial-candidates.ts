@@ -3,9 +3,11 @@
  * guesses are not verified here. A value that the history itself writes is never guessed: a read of it is more likely to
  * be the anomaly, such as a read from the future.
  */
+
 import { equalContent } from "../content-equality.ts";
 import { type Decimal, minus } from "../decimals.ts";
 import type { RecordedHistory } from "../formats/recorded-history.ts";
+import { listAt } from "../list-at.ts";
 import type { HistoryModel } from "../models/history-model.ts";
 import type { Key } from "../specifications/key-value.ts";
 import { localOperations } from "./check-recorded.ts";
@@ -100,7 +102,7 @@ export const initialCandidatesOfTransactions = (
       // A boolean is a value here, not the answer to a question.
       const output = kind === "read" && value !== undefined ? [value ?? []].flat() : undefined;
       const access = { kind, value, output, invokeEvent: invokedAt, returnEvent: returnedAt };
-      if (byKey.get(key)?.push(access) === undefined) byKey.set(key, [access]);
+      listAt(byKey, key).push(access);
     }
   const entries = [...byKey].flatMap(([key, accesses]) => {
     const early = earlyElements(accesses);

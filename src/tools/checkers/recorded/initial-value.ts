@@ -56,10 +56,11 @@ export const withoutInitialValue = (
   if (initial === undefined || initial === null) return transactions;
   for (const value of isMap(initial) ? Object.values(initial) : [initial]) {
     if (value === null || (workload === "rw-register" ? typeof value !== "object" : Array.isArray(value))) continue;
-    const [name, expected] =
+    const name = workload === "rw-register" ? "register" : "list";
+    const expected =
       workload === "rw-register"
-        ? ["register", 'text, a number, or one for each key such as {"x": 1}']
-        : ["list", 'a list such as [1, 2], or one for each key such as {"x": [1]}'];
+        ? 'text, a number, or one for each key such as {"x": 1}'
+        : 'a list such as [1, 2], or one for each key such as {"x": [1]}';
     throw new InitialValueError(name, expected, value);
   }
   return mapParts(transactions, (part) => {

@@ -6,6 +6,7 @@
 import { firstWhere } from "../consistency/first-where.ts";
 import type { Deadline } from "../deadline.ts";
 import type { RecordedOperation } from "../formats/recorded-operation.ts";
+import { listAt } from "../list-at.ts";
 import { type LogAccess, logKeyOf } from "../models/log-records.ts";
 import type { Position } from "./log-index.ts";
 import type { Observation } from "./log-senders.ts";
@@ -105,8 +106,7 @@ export class UnansweredPolls {
     this.#receipts.set(thread, receipts);
     if (outcome === "info" && hasPoll(access))
       this.#polls.push({ ...consumer.reachOf(operation), invokeEvent, receipts });
-    for (const key of new Set(polled.map((record) => record.key)))
-      if (receipts.get(key)?.push(operation) === undefined) receipts.set(key, [operation]);
+    for (const key of new Set(polled.map((record) => record.key))) listAt(receipts, key).push(operation);
   }
 
   /**

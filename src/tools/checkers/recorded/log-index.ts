@@ -1,6 +1,7 @@
 import { firstWhere } from "../consistency/first-where.ts";
 import type { Deadline } from "../deadline.ts";
 import type { RecordedOperation } from "../formats/recorded-operation.ts";
+import { listAt } from "../list-at.ts";
 import type { LogRecord } from "../models/log-records.ts";
 import {
   ascending,
@@ -30,12 +31,6 @@ export interface Position {
 }
 
 const mayHaveHappened = ({ operation }: Observation): boolean => operation.outcome !== "fail";
-
-const listAt = (lists: Map<string, Observation[]>, value: string): Observation[] => {
-  const list = lists.get(value) ?? [];
-  lists.set(value, list);
-  return list;
-};
 
 /** The observations of one log: the sends of each value, and the record at each offset. */
 export class LogIndex {
@@ -272,7 +267,8 @@ export class LogIndex {
     }
     this.#byOffset.set(offset, observation);
     const places = listAt(this.#byValue, value);
-    if (places.push(observation) <= (this.#sendsOf.get(value)?.length ?? 0)) return undefined;
+    places.push(observation);
+    if (places.length <= (this.#sendsOf.get(value)?.length ?? 0)) return undefined;
     const { record, operation } = places[0]!;
     return this.violation(
       `the value ${value} is at offsets ${record.offset} and ${offset}`,

@@ -155,7 +155,8 @@ export const matchInTurn = (
   const free = new Map(ambiguous.map(({ sends }) => [sends[0]!.record.value, stacksOf(sends)]));
   const senders = new Map<bigint, Observation>();
   for (const poll of ambiguous.flatMap(({ records }) => records).sort(byOffset)) {
-    const [offset, stacks] = [poll.record.offset!, free.get(poll.record.value)!];
+    const offset = poll.record.offset!;
+    const stacks = free.get(poll.record.value)!;
     const isDue = (send: Observation): boolean =>
       precedes(send, poll) && (before.get(send) === undefined || (offsets.get(before.get(send)!) ?? offset) < offset);
     const [send] = stacks.flatMap((sends) => sends.slice(-triesMax).filter(isDue).reverse()).sort(urgency);

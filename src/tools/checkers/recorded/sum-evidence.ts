@@ -100,7 +100,8 @@ export const monitorEvidence = (
   limits: CheckLimits,
 ): Excerpt | undefined => {
   if (minimal || best.order.length > 0) return undefined;
-  const [blamed, isBank] = [operations as Operations, "transfer" in model.functions];
+  const blamed = operations as Operations;
+  const isBank = "transfer" in model.functions;
   if (!(isBank ? restsOnTransfers(model, specification, blamed) : "fetchadd" in model.functions)) return undefined;
   const isViolated = ({ operations: part, before: [state] }: Excerpt): boolean => {
     const fromThere = model.specification(isBank ? accountsOf(state) : state);

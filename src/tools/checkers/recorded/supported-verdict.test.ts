@@ -22,19 +22,22 @@ const linearizable = (history: RecordedHistory) =>
 
 describe("doubts are combined", () => {
   it("a printed null and an unread outcome", () => {
-    const [ok, late] = [{ code: 0 }, { code: 4 }];
+    const ok = { code: 0 };
+    const late = { code: 4 };
     const lines = (last: number) => keyed(get("None", ok), put(1, ok), put(2, late), get(last, ok));
     expect(checked(lines(1)).reason).toMatch(/"code".*"None"/);
     expect(verdictOf(lines(9))).toBe("violated");
   });
 
   it("a printed null and an unread key", () => {
-    const [a, b] = [{ k: "a" }, { k: "b" }];
+    const a = { k: "a" };
+    const b = { k: "b" };
     expect(checked(inTurn(get("None", a), put(1, a), put(2, b), get(1, a))).reason).toMatch(/"k".*"None"/);
   });
 
   it("an unread key and an unread outcome, without a field that does not matter", () => {
-    const [a, b] = [{ path: "/a" }, { path: "/b" }];
+    const a = { path: "/a" };
+    const b = { path: "/b" };
     const late = { ...a, exception: "Timeout" };
     const lines = inTurn(put(1, a), put(2, b), get(null, late), get(1, a), get(2, { ...b, tag: "x" }));
     expect(checked(lines)).toMatchObject(undecided("--ignore-fields path,exception"));
@@ -47,7 +50,8 @@ describe("an unread flag may say that a call failed", () => {
     ["committed", true],
     ["aborted", false],
   ])("%s", (name, success) => {
-    const [done, undone] = [{ [name]: success }, { [name]: !success }];
+    const done = { [name]: success };
+    const undone = { [name]: !success };
     for (const lines of [
       inTurn(txn(["w", "x", 1], undone), txn(["r", "x", 1], done)),
       inTurn(txn(["append", "x", 1], done), txn(["append", "x", 2], undone), txn(["r", "x", [1, 2]], done)),
@@ -66,13 +70,15 @@ describe("an unread flag may say that a call failed", () => {
 
 describe("an unread field", () => {
   it.each([1, null])("may be the database of a transaction that reads %j", (read) => {
-    const [p, q] = [{ db: "p" }, { db: "q" }];
+    const p = { db: "p" };
+    const q = { db: "q" };
     const lines = inTurn(txn(["w", "x", 1], p), txn(["r", "x", read], q), txn(["r", "x", 1], p));
     expect(checked(lines)).toMatchObject(undecided('the key may be in "db"'));
   });
 
   it("may be the answer of a cas, although it varies among reads", () => {
-    const [none, one] = [{ rows: 0 }, { rows: 1 }];
+    const none = { rows: 0 };
+    const one = { rows: 1 };
     const lines = keyed(get(null, none), put(1, one), get(1, one), { op: "cas", value: [1, 2], ...none }, get(2, one));
     expect(checked(lines)).toMatchObject(undecided('the answer of cas may be in "rows"'));
   });

@@ -1,3 +1,4 @@
+import { listAt } from "../list-at.ts";
 import type { Key } from "../specifications/key-value.ts";
 import type { Transaction } from "../transactions/transaction.ts";
 import { withEvidence } from "./evidence.ts";
@@ -13,7 +14,7 @@ const writersIn = (transactions: Transactions): ReadonlyMap<Key, ReadonlyMap<unk
       if (kind === "read") continue;
       const ofKey = writers.get(key) ?? new Map<unknown, number[]>();
       writers.set(key, ofKey);
-      if (ofKey.get(value)?.push(at) === undefined) ofKey.set(value, [at]);
+      listAt(ofKey, value).push(at);
     }
   return writers;
 };

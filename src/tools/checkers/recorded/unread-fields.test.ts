@@ -12,7 +12,8 @@ const undecided = (text: string) => ({ verdict: "unknown", reason: expect.string
 
 describe("an unread field", () => {
   it.each(["id", "k"])("may be the key: %s", (name) => {
-    const [a, b] = [{ [name]: "a" }, { [name]: "b" }];
+    const a = { [name]: "a" };
+    const b = { [name]: "b" };
     const crossed = inTurn(put(1, a), get(1, b));
     expect(checked(crossed)).toMatchObject(undecided(`the key may be in "${name}"`));
     expect(verdictOf(crossed, { ignoreFields: [name] })).toBe("holds");
@@ -31,10 +32,8 @@ describe("an unread field", () => {
   });
 
   it("may be a part of the key", () => {
-    const [t, u] = [
-      { key: "a", table: "t" },
-      { key: "a", table: "u" },
-    ];
+    const t = { key: "a", table: "t" };
+    const u = { key: "a", table: "u" };
     expect(checked(inTurn(put(1, t), put(2, t), get(null, u)))).toMatchObject(undecided("a part of the key"));
   });
 

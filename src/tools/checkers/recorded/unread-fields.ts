@@ -81,8 +81,8 @@ const keyGuesses = (history: RecordedHistory, verdict: Outcome): readonly Guess[
   // false violation.
   if (keying === "pairs" || (keying === "field" && verdict === "holds")) return [];
   const isPart = keying === "field" || operations.some(({ argument }) => isTransaction(argument));
-  const [what, remedy] =
-    keying === "none" ? ["the key", 'record it as "key"'] : ["a part of the key", 'record all parts together as "key"'];
+  const what = keying === "none" ? "the key" : "a part of the key";
+  const remedy = keying === "none" ? 'record it as "key"' : 'record all parts together as "key"';
   return fieldsIn(operations, "callExtras", "answerExtras")
     .filter((path) => mayBeKey(path, operations, isPart))
     .map((path) => guessOf(what, path, remedy, (call) => ({ ...call, key: [call.key ?? null, keyAt(call, path)] })));
@@ -174,14 +174,17 @@ const whyOverturned = (
     }
   };
   for (const combination of combinations) {
-    let [needed, other] = [combination, otherVerdict(combination)];
+    let needed = combination;
+    let other = otherVerdict(combination);
     if (other === undefined) continue;
     // Drop the unneeded guesses in reverse order. Timeouts are listed last and can explain almost anything, so a more
     // specific guess is kept in preference to them.
     for (const guess of [...combination].reverse()) {
       const rest = needed.filter((one) => one !== guess);
       const without = otherVerdict(rest);
-      if (without !== undefined) [needed, other] = [rest, without];
+      if (without === undefined) continue;
+      needed = rest;
+      other = without;
     }
     const further = other.reason === undefined ? [] : [`with that reading, ${other.reason}`];
     return [...needed.map(({ claim }) => claim), ignoring(needed.map(({ field }) => field)), ...further].join("; ");

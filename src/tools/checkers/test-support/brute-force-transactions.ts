@@ -98,7 +98,8 @@ export const hasSnapshotOrder = (history: readonly AnyTransaction[]): boolean =>
       running.some((one) => {
         const keys = keysWrittenBy(one.transaction);
         if (keys.some((key) => (changedAt.get(key) ?? -1) > one.startedAt)) return false;
-        const [committed, changes] = [new Map(store), new Map(changedAt)];
+        const committed = new Map(store);
+        const changes = new Map(changedAt);
         for (const key of keys) {
           committed.set(key, one.after.get(key) ?? null);
           changes.set(key, now);

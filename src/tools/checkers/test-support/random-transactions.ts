@@ -70,7 +70,8 @@ const run = (draw: Draw, all: readonly Plan[][], order: readonly Step[], aborted
     if (plan.isRead) plan.seen = [...(base.get(plan.key) ?? []), ...(isolation === "none" ? [] : mine)];
     else if (isolation === "none") store.set(plan.key, [...(store.get(plan.key) ?? []), plan.value]);
     else own[transaction]!.set(plan.key, [...mine, plan.value]);
-    if (--left[transaction]! > 0 || aborted[transaction]) continue;
+    left[transaction]!--;
+    if (left[transaction]! > 0 || aborted[transaction]) continue;
     for (const [key, values] of own[transaction]!) store.set(key, [...(store.get(key) ?? []), ...values]);
   }
 };

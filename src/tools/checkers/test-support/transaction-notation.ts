@@ -19,13 +19,16 @@ const parsed = <Operation>(
   const words = text.replace(/^[!~]/, "").split(" ");
   const operations: Operation[] = [];
   let process = at;
-  let [invokedAt, returnedAt] = [0, 1000];
+  let invokedAt = 0;
+  let returnedAt = 1000;
   for (const word of words) {
     const operation = /^([a-z])([+=?])(.*)$/.exec(word);
     const times = /^(\d+)-(\d+)$/.exec(word);
     if (operation !== null) operations.push(operationOf(operation[1]!, operation[2]!, operation[3]!));
-    else if (times !== null) [invokedAt, returnedAt] = [Number(times[1]), Number(times[2])];
-    else process = Number(word.slice(1));
+    else if (times !== null) {
+      invokedAt = Number(times[1]);
+      returnedAt = Number(times[2]);
+    } else process = Number(word.slice(1));
   }
   const status = text.startsWith("!") ? "fail" : text.startsWith("~") ? "info" : "ok";
   return { process, operations, invokedAt, status, ...(status === "info" ? {} : { returnedAt }) };

@@ -1,12 +1,11 @@
+import { listAt } from "../list-at.ts";
+
 /** Finds a cycle in a list of edges, as its edges in order. Vertices are compared by identity. */
 export const cycleAmong = <Edge extends { readonly from: unknown; readonly to: unknown }>(
   edges: readonly Edge[],
 ): readonly Edge[] | undefined => {
   const untried = new Map<unknown, Edge[]>();
-  for (const edge of edges) {
-    const list = untried.get(edge.from) ?? [];
-    if (list.push(edge) === 1) untried.set(edge.from, list);
-  }
+  for (const edge of edges) listAt(untried, edge.from).push(edge);
   for (const start of untried.keys()) {
     // A depth-first search. Once the search has backtracked from a vertex, that vertex has no untried edges, so it is
     // not explored again.

@@ -73,7 +73,8 @@ describe("random graphs", () => {
       const wrong: [number, number][] = [];
       for (let a = 0; a < graph.vertices; a++) {
         for (let b = 0; b < graph.vertices; b++) {
-          const [there, back] = [reach[a]![b]! < Number.POSITIVE_INFINITY, reach[b]![a]! < Number.POSITIVE_INFINITY];
+          const there = reach[a]![b]! < Number.POSITIVE_INFINITY;
+          const back = reach[b]![a]! < Number.POSITIVE_INFINITY;
           if ((component[a] === component[b]) !== (there && back)) wrong.push([a, b]);
           if (there && component[a]! < component[b]!) wrong.push([a, b]);
         }

@@ -109,7 +109,8 @@ export class ListAppendDependencies {
     const { appends, place, writer, committed, keyOfAppend, keys } = this.#index;
     const writers: number[][] = keys.map(() => []);
     for (let append = 0; append < appends; append++) {
-      const [transaction, key] = [writer[append]!, keyOfAppend[append]!];
+      const transaction = writer[append]!;
+      const key = keyOfAppend[append]!;
       if (place[append]! >= 0 || committed[transaction] === 0 || keys[key]!.isContradicted) continue;
       if (keys[key]!.isAmbiguous) continue;
       const ofKey = writers[key]!;

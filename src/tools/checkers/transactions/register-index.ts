@@ -180,7 +180,8 @@ export class RegisterIndex {
 
   #observe(transaction: number, number: number, version: number, use: PartialUse): void {
     const writer = this.writer[version];
-    const [{ name }, value] = [this.keys[number]!, describe(this.valueOf[version])];
+    const { name } = this.keys[number]!;
+    const value = describe(this.valueOf[version]);
     if (writer === transaction) {
       const sentence = (): string => `T${transaction} reads ${value} from key ${name} before it writes it`;
       for (const kind of ["internal", "own-write"] as const) this.#anomalies.add(kind, [transaction], sentence);

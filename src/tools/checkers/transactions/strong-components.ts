@@ -30,7 +30,9 @@ export const strongComponents = (
     if (index[root]! >= 0) continue;
     let depth = 0;
     path[0] = root;
-    index[root] = low[root] = indices++;
+    index[root] = indices;
+    low[root] = indices;
+    indices++;
     edge[root] = first[root]!;
     stack[stackSize++] = root;
     while (depth >= 0) {
@@ -52,7 +54,9 @@ export const strongComponents = (
       edge[vertex] = at;
       low[vertex] = lowest;
       if (child >= 0) {
-        index[child] = low[child] = indices++;
+        index[child] = indices;
+        low[child] = indices;
+        indices++;
         edge[child] = first[child]!;
         stack[stackSize++] = child;
         path[++depth] = child;

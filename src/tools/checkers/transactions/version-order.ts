@@ -101,7 +101,8 @@ export class VersionOrder {
    */
   #ends(): { readonly found: Int32Array; readonly left: Int32Array } {
     const { uses } = this.#index;
-    const [found, left] = [new Int32Array(uses.length), new Int32Array(uses.length)];
+    const found = new Int32Array(uses.length);
+    const left = new Int32Array(uses.length);
     for (const [at, { read, readFirst, wrote }] of uses.entries()) {
       const isWriter = wrote !== noVersion;
       found[at] = this.installedVersion(readFirst[0] ?? (isWriter ? wrote : (read[0] ?? noVersion)));

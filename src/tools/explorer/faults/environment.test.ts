@@ -161,7 +161,8 @@ describe("partitions", () => {
     for (const seed of fixedAndFreshSeeds(12, 0)) {
       const small = prepare(smallProtocol, { seed });
       const bounded = { statesMax: 20_000 } as const;
-      const [without, within] = [explore(small, bounded), explore(small, { ...bounded, partitionsMax: 1 })];
+      const without = explore(small, bounded);
+      const within = explore(small, { ...bounded, partitionsMax: 1 });
       if (!without.complete && without.cut !== "violation") continue;
       const isViolated = without.verdicts[0]!.verdict === "violated";
       expect(within.verdicts[0]!.verdict === "violated", `seed ${seed}`).toBe(isViolated);

@@ -74,7 +74,8 @@ export class Environment {
     for (const { event, to } of this.#partitions?.changesOf(budget, this.#budgets) ?? [])
       steps.push({ event, budget: to, isMessage: false });
     if (this.#injector === null) return steps;
-    const [lie, forgery] = [this.#budgets.after(budget, spendLie), this.#budgets.after(budget, spendForgery)];
+    const lie = this.#budgets.after(budget, spendLie);
+    const forgery = this.#budgets.after(budget, spendForgery);
     for (const { message, isForged } of this.#injector.injectionsIn(
       this.#budgets.traitorsOf(budget),
       items,

@@ -84,7 +84,8 @@ export class LassoGraph {
     this.monitor.push(state[atMonitor]!);
     this.#firstOf.push(this.#targets.length);
     this.#enabledFirst.push(this.#enabled.length);
-    let [busy, down] = [0, 0];
+    let busy = 0;
+    let down = 0;
     for (let node = 0; node < this.#nodes; node++) {
       const { enabled, isBusy, isDown } = this.#fairnessOf(state[atNodes + node]!);
       for (const event of enabled) this.#enabled.push(event);

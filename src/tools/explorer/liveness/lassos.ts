@@ -62,7 +62,10 @@ const shortestIn = (
     const tour = fairTour(graph, component, entry, isExpired);
     if (tour === null) continue;
     const length = search.paths.to(entry).steps.length + tour.length;
-    if (length < bestLength) [best, bestLength] = [{ entry, tour }, length];
+    if (length < bestLength) {
+      best = { entry, tour };
+      bestLength = length;
+    }
   }
   return best;
 };

@@ -255,10 +255,8 @@ describe("quiescent counterexamples in generated protocols", () => {
       for (const each of given) {
         const options = { crashesMax: 0, statesMax: 3_000, ...each };
         const prepared = prepare(courierProtocol, { seed });
-        const [lassos, rest] = [
-          byLassos(prepared, options),
-          byQuiescence(prepared, options, "few interruptions first"),
-        ];
+        const lassos = byLassos(prepared, options);
+        const rest = byQuiescence(prepared, options, "few interruptions first");
         if (lassos === null) continue;
         seen[rest === "violated" ? "violated" : "others"]++;
         // The converse does not hold: an infinite run may violate the property too.

@@ -271,8 +271,9 @@ export class Confluence {
     if (then === undefined) return false;
     for (const [other, row] of graph.events[place]!) {
       if (other === event) continue;
+      this.#comparisons++;
       // Past the limit, steps are assumed not to commute.
-      if (++this.#comparisons > comparisonsMax) return false;
+      if (this.#comparisons > comparisonsMax) return false;
       if (!this.#commute(graph, { result, then, event }, other, row)) return false;
     }
     return true;
@@ -303,8 +304,10 @@ export class Confluence {
     const between = this.#placeAfter(graph, early);
     const last = between === undefined ? -1 : this.#candidateOutcome(graph, between, event);
     if (last < 0 || this.#quotient.of(local.to.at(last)) !== this.#quotient.of(local.to.at(late))) return false;
-    const [first, second] = [this.#sentBy(result), this.#sentBy(late)];
-    const [third, fourth] = [this.#sentBy(early), this.#sentBy(last)];
+    const first = this.#sentBy(result);
+    const second = this.#sentBy(late);
+    const third = this.#sentBy(early);
+    const fourth = this.#sentBy(last);
     // On FIFO links the order of sends matters, so the candidate must send nothing.
     if (this.#isOrdered) return first.length + fourth.length === 0 && areEqual(second, third);
     return areEqual([...first, ...second].sort(ascending), [...third, ...fourth].sort(ascending));

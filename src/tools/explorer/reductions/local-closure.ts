@@ -110,7 +110,8 @@ export class LocalClosure implements Prediction {
   }
 
   #arrive(node: number, state: number, crashes: number, timeouts: number): void {
-    const [before, after] = [this.#crashes.get(state), this.#timeouts.get(state)];
+    const before = this.#crashes.get(state);
+    const after = this.#timeouts.get(state);
     if (before !== undefined && before <= crashes && after! <= timeouts) return;
     if (before === undefined) this.reach[node]!.states.push(state);
     this.#nodeOf.set(state, node);

@@ -94,7 +94,10 @@ export class LocalQuotient {
     const sent = sends.data.slice(at, at + sendsCount.at(outcome));
     // On an unordered network, the order of sends within a step does not matter.
     if (!this.#isOrdered) sent.sort();
-    for (const message of sent) [low, high] = [mix(low, message, 0), mix(high, message, 1)];
+    for (const message of sent) {
+      low = mix(low, message, 0);
+      high = mix(high, message, 1);
+    }
     this.#labelLow.push(low);
     this.#labelHigh.push(high);
   }
@@ -148,10 +151,14 @@ export class LocalQuotient {
     const before = this.#classes.at(state);
     let low = mix(before, stopped.at(state), 0);
     let high = mix(before, stopped.at(state), 1);
-    for (const event of events) [low, high] = [mix(low, event, 0), mix(high, event, 1)];
+    for (const event of events) {
+      low = mix(low, event, 0);
+      high = mix(high, event, 1);
+    }
     for (const row of rows) {
       // The outcomes of a step form a set, so their hashes are summed to ignore their order.
-      let [sumLow, sumHigh] = [0, 0];
+      let sumLow = 0;
+      let sumHigh = 0;
       const first = rowFirst.at(row);
       for (let outcome = first; outcome < first + rowCount.at(row); outcome++) {
         const into = this.#classOf(to.at(outcome));

@@ -124,19 +124,20 @@ class Rounds {
       if (this.#violation !== null) this.#early.keep(search, this.#violation);
       for (const row of reduction.taken) this.#sample.meet(row);
     }
-    for (let round = 0, cap = triedMax; round < roundsMax && !this.#hasViolation; round++, cap *= 2) {
+    for (let round = 0; round < roundsMax && !this.#hasViolation; round++) {
       if (isAnalysisExpired(this.#options)) return analysisExpiredText;
       const reduction = this.#reduction(hasMessageFaults);
       if (typeof reduction === "string") return reduction;
       const hasUnpredicted = (): boolean => reduction.unpredicted.size > 0;
       // Once this round takes an unpredicted step, it will have to be repeated. It then continues only up to `cap`
       // states.
+      const cap = triedMax * (1 << round);
       let distinct = 0;
       const input: SearchInput = {
         ...this.#input(reduction),
         reduction,
         progress: (...found) => {
-          [distinct] = found;
+          distinct = found[0];
           this.#options.progress?.(...found);
         },
         expired: () => this.#isExpired() || (hasUnpredicted() && (distinct > cap || isAnalysisExpired(this.#options))),

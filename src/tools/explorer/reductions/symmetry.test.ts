@@ -38,7 +38,8 @@ describe("symmetry reduction", () => {
   );
 
   it("divides the states of three interchangeable processes by three to six", () => {
-    let [orbits, all] = [0, 0];
+    let orbits = 0;
+    let all = 0;
     for (const seed of seeds.slice(0, 12)) {
       const whole = search(seed, false, { goesOn: true });
       if (!whole.complete) continue;

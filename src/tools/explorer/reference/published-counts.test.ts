@@ -74,7 +74,8 @@ describe("published counts of Stateright, on ordinary modules", () => {
   it("an incomplete search reports its unexpanded states, its depth and its progress in the last level", () => {
     // With depthMax d, the search expands the states up to depth d - 1 and leaves those at depth d unexpanded.
     const upTo = (depthMax: number): ReturnType<typeof search> => search(paxosReference, 2, 3, { depthMax });
-    const [five, six] = [upTo(5), upTo(6)];
+    const five = upTo(5);
+    const six = upTo(6);
     expect(five).toMatchObject({ depth: 5, cut: "depth", open: five.lastLevel!.states, lastLevel: { taken: 0 } });
     expect(six.distinct - six.open).toBe(five.distinct);
     // The state limit is checked periodically, and here stops the search in the middle of a level.

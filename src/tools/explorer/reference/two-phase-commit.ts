@@ -103,11 +103,13 @@ export const twoPhaseCommit = (managers: number): PackedSystem => {
     orbitOf: (low, high) => orbitOf(low, high, managers),
     representatives: (states, count) => {
       for (let index = 0; index < count * 2; index += 2) {
-        const [low, high] = [states[index]!, states[index + 1]!];
+        const low = states[index]!;
+        const high = states[index + 1]!;
         const parts = Array.from({ length: managers }, (_, at) => partOf(low, high, managers, at)).sort(
           (a, b) => a - b,
         );
-        let [newLow, newHigh] = [low & ~((1 << decided) - 1), high & ~((1 << sent) - 1)];
+        let newLow = low & ~((1 << decided) - 1);
+        let newHigh = high & ~((1 << sent) - 1);
         for (const [at, part] of parts.entries()) {
           newLow |= (part & 3) << (2 * at);
           newHigh |= ((part >> 2) & 1) << at;

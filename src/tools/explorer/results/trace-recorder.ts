@@ -102,7 +102,8 @@ export class TraceRecorder {
   /** Replays one step of the search. */
   take(event: number, choice: number): void {
     const { local, atoms } = this.#exploration;
-    const [outcome, mode] = [Math.floor(choice / modeCount), choice % modeCount];
+    const outcome = Math.floor(choice / modeCount);
+    const mode = choice % modeCount;
     this.#at++;
     const value = atoms.valueOf(event);
     if (mode === partitionMode) return this.#recordPartition(value as PartitionChange);

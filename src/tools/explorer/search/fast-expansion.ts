@@ -286,7 +286,8 @@ export class FastExpansion {
         this.isFull = true;
         return;
       }
-      if (visited.add(steps[step + stepLow]!, steps[step + stepHigh]!)) this.#write(steps, step);
+      const isNew = visited.add(steps[step + stepLow]!, steps[step + stepHigh]!);
+      if (isNew) this.#write(steps, step);
     }
   }
 

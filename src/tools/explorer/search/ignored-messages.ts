@@ -28,7 +28,8 @@ export class IgnoredMessages {
     if (this.#bits.data[message] === 0) {
       const count = this.#counts[node] ?? 0;
       if (count === bitsMax) return;
-      this.#bits.data[message] = this.#counts[node] = count + 1;
+      this.#counts[node] = count + 1;
+      this.#bits.data[message] = count + 1;
     }
     const bit = this.#bits.data[message]!;
     cover(this.#sets, (state + 1) * wordsPerState);

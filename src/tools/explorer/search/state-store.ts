@@ -52,7 +52,8 @@ export class StateStore {
       const there = locals[this.#in.local.receiver.at(message) - 1]!;
       if (this.#in.local.stopped.at(there) !== 1 && !this.#network.isDead(there, message)) draft.send(message);
     }
-    let [sumLow, sumHigh] = [draft.low, draft.high];
+    let sumLow = draft.low;
+    let sumHigh = draft.high;
     for (const atom of [...locals, monitor, budget]) {
       sumLow = (sumLow + low.at(atom)) | 0;
       sumHigh = (sumHigh + high.at(atom)) | 0;
@@ -74,7 +75,10 @@ export class StateStore {
     const { nodes } = this.#in;
     const first = atNodes + nodes + 1;
     this.#draft.load(record, first, record[atNodes + nodes]!);
-    const [low, high, budget, monitor] = [record[atLow]!, record[atHigh]!, record[atBudget]!, record[atMonitor]!];
+    const low = record[atLow]!;
+    const high = record[atHigh]!;
+    const budget = record[atBudget]!;
+    const monitor = record[atMonitor]!;
     if (!this.markVisited(record, atNodes, low, high, budget, monitor)) return;
     this.paths.begin();
     const at = this.frontier.begin(record.length);

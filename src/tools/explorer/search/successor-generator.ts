@@ -164,7 +164,8 @@ export class SuccessorGenerator {
       return;
     }
     if (this.#in.symmetry === null) {
-      if (!this.#store.visited.add(low, high)) return;
+      const isNew = this.#store.visited.add(low, high);
+      if (!isNew) return;
       if (deferredOutcome >= 0) this.#network.simpleStep(state, deferredOutcome, item);
     } else {
       if (deferredOutcome >= 0) this.#network.simpleStep(state, deferredOutcome, item);

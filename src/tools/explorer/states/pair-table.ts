@@ -35,7 +35,8 @@ export class PairTable {
 
   /** Inserts a pair, which must be absent. */
   set(a: number, b: number, value: number): void {
-    if (++this.#size > (this.#mask + 1) * loadMax) this.#grow();
+    this.#size++;
+    if (this.#size > (this.#mask + 1) * loadMax) this.#grow();
     this.#put(a, b, value);
   }
 

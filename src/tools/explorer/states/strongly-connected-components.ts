@@ -15,7 +15,8 @@ export const componentsOf = (count: number, firstOf: Int32Array, targets: Int32A
   const nextEdge = new Int32Array(count);
   const path: number[] = [];
   const stack: number[] = [];
-  let [discovered, components] = [0, 0];
+  let discovered = 0;
+  let components = 0;
   const enter = (vertex: number): void => {
     discovered++;
     order[vertex] = discovered;

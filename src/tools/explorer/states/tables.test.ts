@@ -15,7 +15,8 @@ describe("the table of fingerprints", () => {
     const known = new Set<string>();
     for (let at = 0; at < 20_000; at++) {
       // A small range gives many duplicates, and many pairs that differ in one word only.
-      const [low, high] = [word(1, at) % 150, word(2, at) % 150];
+      const low = word(1, at) % 150;
+      const high = word(2, at) % 150;
       expect(table.add(low, high)).toBe(!known.has(`${low}/${high === 0 && low === 0 ? 1 : high}`));
       known.add(`${low}/${high === 0 && low === 0 ? 1 : high}`);
     }

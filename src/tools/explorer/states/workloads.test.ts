@@ -43,7 +43,8 @@ describe("the workloads of an exhaustive search", () => {
 
   it("enumeration finds a workload that needs a combination of two draws", () => {
     const both = setupOf((draw) => {
-      const [first, second] = [draw.below("first", 2), draw.below("second", 2)];
+      const first = draw.below("first", 2);
+      const second = draw.below("second", 2);
       return first === 1 && second === 1 ? "bad" : "good";
     });
     expect(wordsOf(both)).toEqual(["bad", "good"]);

@@ -253,8 +253,10 @@ export class LocalTransitions {
 
   #keep(state: number, { to, sends, observed, thrown, draws }: Outcome): void {
     const { low, high } = this.atoms;
-    const [ownLow, ownHigh] = [low.at(to) - low.at(state), high.at(to) - high.at(state)];
-    let [sumLow, sumHigh] = [low.at(to), high.at(to)];
+    const ownLow = low.at(to) - low.at(state);
+    const ownHigh = high.at(to) - high.at(state);
+    let sumLow = low.at(to);
+    let sumHigh = high.at(to);
     this.to.push(to);
     this.sendsAt.push(this.sends.length);
     this.sendsCount.push(sends.length);
@@ -268,7 +270,8 @@ export class LocalTransitions {
     this.high.push(sumHigh);
     this.thrown.push(thrown);
     this.draws.push(draws);
-    const [allLow, allHigh] = [sumLow - low.at(state), sumHigh - high.at(state)];
+    const allLow = sumLow - low.at(state);
+    const allHigh = sumHigh - high.at(state);
     for (const value of [
       to,
       observed,
@@ -294,14 +297,16 @@ export class LocalTransitions {
     if (isMessage && this.#acceptance.at(state) === isBusy) return [];
     const found = new Map<string, Outcome>();
     const odometer = new Odometer();
-    let [runs, alternativesMax] = [0, 0];
+    let runs = 0;
+    let alternativesMax = 0;
     const choices = observing(odometer, ({ alternatives }) => {
       alternativesMax = Math.max(alternativesMax, alternatives);
     });
     do {
       const outcome = this.#outcome(state, happening, choices);
+      runs++;
       // One large draw, such as a random id, shows in the first run.
-      if (Math.max(++runs, alternativesMax) > drawsMax) {
+      if (Math.max(runs, alternativesMax) > drawsMax) {
         this.refusal = `one step has more than ${drawsMax} outcomes by its draws`;
         this.hasTooManyDraws = true;
         return [];

@@ -147,7 +147,8 @@ class Lookahead {
       for (const reached of level) {
         const [served] = this.#bivalentAfter(reached, oldest);
         if (served !== undefined) return served.plan;
-        if (++tried >= triedMax) return null;
+        tried++;
+        if (tried >= triedMax) return null;
         for (const event of new Set(reached.configuration.pending)) {
           if (event === oldest) continue;
           for (const after of this.#bivalentAfter(reached, event)) {

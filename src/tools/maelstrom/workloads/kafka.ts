@@ -44,8 +44,9 @@ class Kafka implements Workload {
   }
 
   next(): Call {
+    this.#calls++;
     // Assign more often at the start, or a short run would probably poll no log at all.
-    if (this.#draws.chance(this.#calls++ < 64 ? 1 / 4 : assignShare)) {
+    if (this.#draws.chance(this.#calls <= 64 ? 1 / 4 : assignShare)) {
       const key = `${this.#keys.read()}`;
       const unseen = this.#draws.chance(catchUpShare) ? this.#behind(this.#polled) : [];
       return this.#assign([...new Set([key, ...unseen])], false);

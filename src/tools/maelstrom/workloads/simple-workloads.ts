@@ -70,7 +70,9 @@ export const linearizableKeyValue: MakeWorkload = ({ latencyMs }, draws) => {
   return {
     next: () => {
       const key = Math.floor(count++ / callsPerKey);
-      const [choice, from, to] = [draws.below(6), draws.below(registerValues), draws.below(registerValues)];
+      const choice = draws.below(6);
+      const from = draws.below(registerValues);
+      const to = draws.below(registerValues);
       if (choice === 0) return { ...update("write", to, { body: { type: "write", key, value: to }, timeoutMs }), key };
       if (choice < 3) return { ...update("cas", [from, to], { body: { type: "cas", key, from, to }, timeoutMs }), key };
       const request = { body: { type: "read", key }, reply: { value: anyValue }, timeoutMs };

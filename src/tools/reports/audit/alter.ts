@@ -11,7 +11,8 @@ export const pick = <T>(items: readonly T[], below: Below): T => items[below(ite
 /** A list with one item dropped, repeated, moved or changed. */
 export const alteredList = <T>(items: readonly T[], below: Below, change: (item: T) => T): readonly T[] => {
   if (items.length === 0) return items;
-  const [from, to] = [below(items.length), below(items.length + 1)];
+  const from = below(items.length);
+  const to = below(items.length + 1);
   const item = items[from]!;
   return pick(
     [

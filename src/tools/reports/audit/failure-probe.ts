@@ -42,7 +42,8 @@ export class FailureProbe {
   /** Keeps ever fewer moments, so that they spread over all runs. */
   seeStates(look: Inspection): void {
     if (predicateOf(this.#property) === undefined || this.#moments.length >= momentsMax) return;
-    if (++this.#steps < (this.#moments.length * this.#moments.length) / 8) return;
+    this.#steps++;
+    if (this.#steps < (this.#moments.length * this.#moments.length) / 8) return;
     const { port = "" } = this.#property;
     const nodes = nodesWithState(look, this.#runs.at(-1)!.site.nodes, port);
     if (nodes.length > 0) this.#moments.push({ nodes, states: nodes.map((node) => clone(look.state(node, port))) });

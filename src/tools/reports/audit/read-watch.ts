@@ -28,7 +28,8 @@ export class ReadWatch {
     if (typeof value === "string") this.strings.add(value);
     if (typeof value !== "object" || value === null) return value;
     this.copies++;
-    const [key, item] = [`${path}.keys()[]`, `${path}.values()[]`];
+    const key = `${path}.keys()[]`;
+    const item = `${path}.values()[]`;
     if (isSet(value)) return this.#collection(new Set([...value].map((one) => this.copy(one, item))), path) as T;
     if (isMap(value)) {
       const entries = [...value].map(([one, other]) => [this.copy(one, key), this.copy(other, item)] as const);

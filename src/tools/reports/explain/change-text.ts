@@ -42,7 +42,8 @@ export const valueLabel = (
       context,
       room,
       (writer) => {
-        const [text, signer] = [writer.value(value, formatOf(name, value)), signerOf(value)];
+        const text = writer.value(value, formatOf(name, value));
+        const signer = signerOf(value);
         return signer === undefined ? text : `${text} signed by ${writer.value(signer, "process")}`;
       },
       declaredWidth,
@@ -77,7 +78,8 @@ const partOf = (label: string, part: PlainDifference, source: Change["source"], 
   const path = pathText(label, part.path);
   const pattern = patternOf(path);
   const name = pattern.split(".").at(-1)!;
-  const [old, { text: value, certificates }] = [valueLabel(before, name, context), valueLabel(after, name, context)];
+  const old = valueLabel(before, name, context);
+  const { text: value, certificates } = valueLabel(after, name, context);
   const change = { pattern, name, source, value, hasCertificate: certificates !== "none" };
   if (itemSuffix.test(part.path) && (before === undefined || after === undefined)) {
     const list = path.replace(itemSuffix, "");
@@ -128,10 +130,8 @@ export const changesOf = (variable: Variable, before: unknown, label: string, co
   if (kind === "log") return logChanges(label, name, (before ?? emptyLog) as LogImage, after as LogImage, context);
   const parts = diffPlain(before, after).filter(({ path }) => !path.endsWith("(order)"));
   if (parts.length === 0) return [];
-  const [{ text: old }, { text: value, isAbridged }] = [
-    valueLabel(before, name, context),
-    valueLabel(after, name, context),
-  ];
+  const { text: old } = valueLabel(before, name, context);
+  const { text: value, isAbridged } = valueLabel(after, name, context);
   const isShort =
     old.length + value.length <= wholeWidthMax ||
     (parts.length > 1 && (value.length <= wholeWidthMax || isCertificate(after)));

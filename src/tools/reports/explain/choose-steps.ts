@@ -105,8 +105,10 @@ const withoutIdle = (steps: readonly Step[], kept: ReadonlySet<Step>, repeated: 
 
 /** How much of a step's weight passes to the step that sent its message. */
 const senderShare = 0.7;
-/** The least weight of the step at which the violation shows, and the distance in steps at which it has halved. */
-const [nearWeight, nearSteps] = [9, 20];
+/** The least weight of the step at which the violation shows. */
+const nearWeight = 9;
+/** At this distance from that step, the weight has halved. */
+const nearSteps = 20;
 
 /** Weighs each step by how much it tells: rare changes tell more than frequent ones, and what clients see tells most. */
 const weightsOf = (steps: readonly Step[], essential: ReadonlySet<Step>, repeated: Repetitions, focus: Focus) => {

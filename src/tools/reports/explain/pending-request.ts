@@ -48,7 +48,8 @@ export const pendingRequest = (
   beat: () => void,
 ): EventId | undefined => {
   const { model, parameters, nodes } = trace.header;
-  const [ids, names] = [nodes.map(({ id }) => id), nodes.map(({ name }) => name)];
+  const ids = nodes.map(({ id }) => id);
+  const names = nodes.map(({ name }) => name);
   const observed = observedIn(trace, property.port ?? "");
   const lives = observed.filter(({ kind }) => kind !== "request" && kind !== "indication");
   const correct = ids.filter((id) => (lives.findLast(({ node }) => node === id)?.kind ?? "crash") !== "crash");

@@ -171,7 +171,8 @@ export const cutValuesOf = (
     const step = sources.find((one) => sourceOf(one) !== undefined);
     if (step === undefined) return [];
     const source = sourceOf(step)!;
-    const [from, to] = [Math.max(0, placeIn(source) - excerptReach), placeIn(source) + text.length + excerptReach];
+    const from = Math.max(0, placeIn(source) - excerptReach);
+    const to = placeIn(source) + text.length + excerptReach;
     const excerpt = `${from > 0 ? "…" : ""}${source.slice(from, to)}${to < source.length ? "…" : ""}`;
     const { node, at } = step.event;
     const where = `${shortName(step.event, view)} at ${node === undefined ? "" : `${view.nameOf(node)}, `}${numberText(at)} ms`;

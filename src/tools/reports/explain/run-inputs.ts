@@ -15,7 +15,8 @@ export interface RunInputs {
 export const inputsOf = (trace: Trace): RunInputs => {
   const view = viewOf(trace);
   const folds = countedEvents(trace.events) > shortMax;
-  const [leading, folded] = [new Set<EventId>(), new Set<EventId>()];
+  const leading = new Set<EventId>();
+  const folded = new Set<EventId>();
   const latest = new Map<NodeId | undefined, EventId>();
   for (const event of trace.events) {
     const { id, kind, node } = event;

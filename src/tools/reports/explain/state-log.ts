@@ -84,7 +84,9 @@ export class StateLog {
   /** Records what a process holds after the step that handled an event. */
   record(id: EventId, node: NodeId, contents: Contents, timers: readonly RunningTimer[] = []): void {
     const event = this.#view.events[this.#view.indexOf(id)];
-    if (event === undefined || id > this.#last || ++this.#steps > stepsMax) return;
+    if (event === undefined || id > this.#last) return;
+    this.#steps++;
+    if (this.#steps > stepsMax) return;
     const known = this.#processes.get(node);
     const latest = imageOf(contents, known?.latest);
     const process = known ?? { first: latest, base: latest, latest, input: undefined, modules: [], timers };

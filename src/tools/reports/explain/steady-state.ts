@@ -20,7 +20,8 @@ export interface SteadyState {
 export const steadyStateOf = (steps: readonly Step[], focus: Focus): SteadyState | undefined => {
   const { view } = focus;
   const marks = steps.findLastIndex((step) => isPointedAt(step, focus));
-  const [fromMs, untilMs] = [steps[marks]?.event.at ?? 0, view.events.at(-1)?.at ?? 0];
+  const fromMs = steps[marks]?.event.at ?? 0;
+  const untilMs = view.events.at(-1)?.at ?? 0;
   const sorts = new Map(steps.slice(marks + 1).map((step) => [step, sortOf(step, focus)]));
   const late = [...sorts.keys()].filter(({ event }) => event.at >= fromMs + (untilMs - fromMs) / 3);
   const recurring = new Set([...repetitionsIn(late, (step) => sorts.get(step)!).keys()].map((step) => sorts.get(step)));

@@ -18,7 +18,8 @@ export const cellText = ({ text, detail }: Cell): string =>
 
 /** Undefined if no table has a row for the process. */
 export const factsOf = (views: readonly StateView[], process: string): Facts | undefined => {
-  const [cells, lists] = [new Map<string, string>(), new Map<string, readonly Cell[]>()];
+  const cells = new Map<string, string>();
+  const lists = new Map<string, readonly Cell[]>();
   const isOwn = ({ name }: { readonly name: string }): boolean => name === process;
   for (const view of views) {
     if (view.kind === "lists") lists.set(nameOf(view.title), view.rows.find(isOwn)?.items ?? []);
@@ -41,7 +42,8 @@ const windowMin = 6;
 
 /** The `text` of an item identifies it, and its `detail` may change. */
 const listChanges = (name: string, before: readonly Cell[], after: readonly Cell[]): readonly Change[] => {
-  const [old, kept] = [new Map(before.map((item) => [item.text, item])), new Set(after.map(({ text }) => text))];
+  const old = new Map(before.map((item) => [item.text, item]));
+  const kept = new Set(after.map(({ text }) => text));
   const isWindow = after.length >= Math.max(windowMin, before.length);
   const scrolled = isWindow ? before.findIndex(({ text }) => kept.has(text)) : 0;
   const listed = (sign: string, items: readonly string[]): readonly Change[] =>

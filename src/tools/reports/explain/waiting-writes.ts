@@ -8,7 +8,11 @@ const oldestUnsynced = (own: readonly TraceEvent[]): TraceEvent | undefined => {
     if (event.kind === "crash") unsynced = [];
     if (event.kind !== "disk") continue;
     if (event.name === "write") unsynced.push(event);
-    else [unsynced, position] = [unsynced.slice(Number(event.data) - position || 0), Number(event.data)];
+    else {
+      const synced = Number(event.data);
+      unsynced = unsynced.slice(synced - position || 0);
+      position = synced;
+    }
   }
   return unsynced[0];
 };

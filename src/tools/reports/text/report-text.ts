@@ -1,6 +1,7 @@
 import { describe } from "../../../model/index.ts";
 import { counted, grouped } from "../../../model/text/numbers.ts";
 import type { Verdict } from "../../checkers/index.ts";
+import { behaviourOf } from "../../simulator/faults/fault-names.ts";
 import { sentenceOf } from "../../trace/index.ts";
 import { type DrawnViolation, isOfUpgrade } from "../draw-violation.ts";
 import { missesBug, outcomeOf } from "../outcome.ts";
@@ -25,14 +26,12 @@ const effectsOfFaults: ReadonlySet<string> = new Set([
   "partition cut",
   "cut off",
   "lost with its sender",
+  "message for nobody",
 ]);
 
 const faultsOf = ({ struck }: RunReport): string =>
   struck
-    .filter(
-      ([fault, count]) =>
-        count > 0 && !effectsOfFaults.has(fault) && !fault.startsWith("traitor ") && !fault.startsWith("message for "),
-    )
+    .filter(([fault, count]) => count > 0 && !effectsOfFaults.has(fault) && behaviourOf(fault) === undefined)
     .sort(([, a], [, b]) => b - a)
     .map(([fault, count]) => `${fault} ${grouped(count)}×`)
     .join(" · ");

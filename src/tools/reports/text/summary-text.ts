@@ -4,6 +4,7 @@ import { grouped } from "../../../model/text/numbers.ts";
 import { type BoxSummary, type CallOutcome, type CallTally, isOther } from "../../simulator/campaign/box-summary.ts";
 
 const itemsShownMax = 4;
+/** The order in which a line lists the outcomes. */
 const kinds: readonly CallOutcome["kind"][] = ["status", "value", "error"];
 
 /** A sentence for each heading with a remark that no run has refuted. */
@@ -16,8 +17,11 @@ export const remarkTexts = ({ remarks }: BoxSummary): readonly string[] => {
 };
 
 /** What several outcomes may begin with: `status `, or an error's `fetch failed: `. */
-const headOf = ({ kind, text }: CallOutcome): string =>
-  (kind === "value" ? undefined : /^status |^.*?: /.exec(text)?.[0]) ?? text;
+const headOf = (outcome: CallOutcome): string => {
+  const { kind, text } = outcome;
+  if (kind === "value" || isOther(outcome)) return text;
+  return kind === "status" ? "status " : (/^.*?: /.exec(text)?.[0] ?? text);
+};
 
 /** Outcomes with the same beginning state it once: `status 200 ×8 / 503 ×2`. */
 const callText = ({ name, outcomes }: CallTally): string => {

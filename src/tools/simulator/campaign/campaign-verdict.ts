@@ -3,6 +3,7 @@ import { thrownId } from "../../checkers/properties/thrown-id.ts";
 import { eventLimitText, stormText } from "../engine/liveness.ts";
 import { tooHard } from "../engine/recorder.ts";
 import { declaredFaults } from "../faults/declared-faults.ts";
+import { behaviourOf } from "../faults/fault-names.ts";
 import { replayString } from "../replay/replay-string.ts";
 import { neverCheckedClause } from "../scenario/never-checked.ts";
 import type { Prepared } from "../scenario/prepare.ts";
@@ -150,7 +151,7 @@ const noTraitorText = "random lies: the simulator ran no traitor";
  * suggest that lies were tested. Otherwise a random search may have left out the faults per round.
  */
 const untriedLies = (prepared: Prepared, totals: CampaignTotals, enumeration: Enumeration | null): string | null => {
-  const isTreason = (fault: string): boolean => fault === "byzantine" || fault.startsWith("traitor ");
+  const isTreason = (fault: string): boolean => fault === "byzantine" || behaviourOf(fault) !== undefined;
   if (prepared.model.nodes === "byzantine" && !declaredFaults(prepared).some(isTreason)) return noTraitorText;
   if (enumeration === null) return untriedRounds(prepared, totals);
   return (prepared.setup.vocabulary ?? []).length > 0 ? unfittedVocabularyText : null;

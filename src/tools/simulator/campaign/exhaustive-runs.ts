@@ -86,7 +86,8 @@ const runLevel = (
 ): FaultLevel | null => {
   const odometer = new Odometer();
   const truncatedBefore = totals.truncatedRuns;
-  let [crashes, messages] = [0, 0];
+  let crashes = 0;
+  let messages = 0;
   do {
     if (
       totals.runs >= Math.min(options.runs ?? exhaustiveRunsMax, exhaustiveRunsMax) ||

@@ -1,5 +1,6 @@
 import type { Edit } from "../../../model/index.ts";
-import type { Behaviour, PartitionForm } from "../faults/fault.ts";
+import type { PartitionForm } from "../faults/fault.ts";
+import { behaviourOf, isOfPartition, partitionFormOf } from "../faults/fault-names.ts";
 import { allPartitionForms, behavioursDefault, faultKinds, windowMsDefault } from "../faults/fault-plan.ts";
 import type { Prepared } from "../scenario/prepare.ts";
 import type { CampaignTotals } from "./campaign-totals.ts";
@@ -84,12 +85,12 @@ const crashWithUnsyncedWrites = ({ setup }: Prepared, { writes }: CampaignTotals
 };
 
 const editsFor = (fault: string, prepared: Prepared, totals: CampaignTotals, attempt: number): readonly Edit[] => {
-  const [form, isPartition] = fault.split(" ");
-  if (isPartition === "partition") return partition(form as PartitionForm, prepared);
-  if (form === "traitor") {
+  const form = partitionFormOf(fault);
+  if (form !== undefined) return partition(form, prepared);
+  const behaviour = behaviourOf(fault);
+  if (behaviour !== undefined) {
     const behaviours = prepared.setup.faults?.behaviours ?? behavioursDefault;
-    const behaviour = behaviours.indexOf(isPartition as Behaviour);
-    return [...planned("byzantine"), edit("byzantine", 0, afterVictim(prepared.setup), behaviour)];
+    return [...planned("byzantine"), edit("byzantine", 0, afterVictim(prepared.setup), behaviours.indexOf(behaviour))];
   }
   switch (fault) {
     case "partition cut":
@@ -134,8 +135,7 @@ export const coveringEdits = (at: number, totals: CampaignTotals, prepared: Prep
   if (at < uneditedRuns || at >= runsToCover || totals.caveats !== undefined) return [];
   const attempt = at - uneditedRuns;
   const missing = untriedFaults(prepared, totals);
-  const isPartition = (fault: string): boolean => fault.includes("partition");
-  return [missing.filter(isPartition), missing.filter((fault) => !isPartition(fault))].flatMap((faults) => {
+  return [missing.filter(isOfPartition), missing.filter((fault) => !isOfPartition(fault))].flatMap((faults) => {
     const fault = faults[attempt % faults.length];
     return fault === undefined ? [] : editsFor(fault, prepared, totals, attempt);
   });

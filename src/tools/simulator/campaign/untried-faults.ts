@@ -1,5 +1,6 @@
 import { declaredFaults } from "../faults/declared-faults.ts";
 import { isCandidate } from "../faults/fault.ts";
+import { behaviourOf, isOfPartition } from "../faults/fault-names.ts";
 import { crashesRecover } from "../faults/fault-plan.ts";
 import { faultyRound, searchesByRound } from "../faults/rounds/round-runs.ts";
 import type { Prepared } from "../scenario/prepare.ts";
@@ -46,7 +47,7 @@ export const neverInjectedText = (faults: readonly string[]): string | null =>
  * Faults that an exhaustive search covers without injecting them: it tries every delay, and every effect of a crash.
  */
 const isCoveredImplicitly = (fault: string): boolean =>
-  /partition$|^partition cut$|^pause$|^slow|^unsynced write lost$|^step torn apart$/.test(fault);
+  isOfPartition(fault) || ["pause", "slow", "slow-disk", "unsynced write lost", "step torn apart"].includes(fault);
 
 /**
  * Whether a search must try crashes. In a Byzantine model it normally need not, because a silent traitor behaves like a
@@ -81,6 +82,6 @@ export const untriedExhaustively = (prepared: Prepared, tried: ReadonlySet<strin
   // `untriedInModel` handles crashes and traitors. A traitor with a vocabulary covers every traitor behaviour, and a
   // silent traitor covers a crash.
   const isLeftOut = (fault: string): boolean =>
-    !tried.has(fault) && !isCoveredImplicitly(fault) && fault !== "crash" && !fault.startsWith("traitor ");
+    !tried.has(fault) && !isCoveredImplicitly(fault) && fault !== "crash" && behaviourOf(fault) === undefined;
   return untriedInModel(prepared, tried) ?? neverInjectedText(declaredFaults(prepared).filter(isLeftOut));
 };

@@ -68,7 +68,8 @@ describe("TimedAgenda: timers", () => {
 
   it("fires simultaneous timers in the order in which they were last set", () => {
     const agenda = new TimedAgenda();
-    const [first, second] = [timer(), timer(1)];
+    const first = timer();
+    const second = timer(1);
     arm(agenda, 5, 5, second);
     arm(agenda, 20, 20, first);
     arm(agenda, 20, 20, second);
@@ -149,7 +150,8 @@ describe("OrderedAgenda", () => {
   it("fires the timers of one node in order of expiry, under any timing", () => {
     for (const timing of ["synchronous", "asynchronous"] as const) {
       const agenda = new OrderedAgenda(lastChoice([]), model(timing), 10, 1);
-      const [late, early] = [timer(), timer()];
+      const late = timer();
+      const early = timer();
       agenda.push(20, late);
       agenda.push(10, early);
       expect([agenda.pop(), agenda.pop()]).toEqual([early, late]);

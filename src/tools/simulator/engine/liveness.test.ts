@@ -89,7 +89,8 @@ describe("a liveness obligation", () => {
   });
 
   it("extending a run to resolve an obligation does not change its events, hash or duration", () => {
-    const [late, never] = [run([500]), run([5_000])];
+    const late = run([500]);
+    const never = run([5_000]);
     for (const { events, trace, durationMs } of [late, never])
       expect([events, trace?.events.length, durationMs <= 10 + patienceMs]).toEqual([late.events, late.events, true]);
     const unwaited = runOnce(waiting([500], [endsWaiting]), seed, { whenOwed: () => "open" });

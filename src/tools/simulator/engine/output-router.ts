@@ -49,7 +49,8 @@ export class OutputRouter {
 
   route(node: SimulatedNode, output: Output): void {
     if (output.kind === "durable") return this.#scheduleNotice(node, output);
-    if (this.#emitted++ > 0) this.#faults.mayCrashMidStep(node);
+    this.#emitted++;
+    if (this.#emitted > 1) this.#faults.mayCrashMidStep(node);
     if (node.outputsLeft === 0) return;
     if (node.outputsLeft > 0) node.outputsLeft--;
     if (output.kind === "message") this.#send(node, output);

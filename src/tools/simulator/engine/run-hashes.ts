@@ -41,7 +41,8 @@ const show = (event: TraceEvent | undefined): string =>
 export const firstDifference = (one: Trace, other: Trace): string | null => {
   const count = Math.max(one.events.length, other.events.length);
   for (let at = 0; at < count; at++) {
-    const [a, b] = [one.events[at], other.events[at]];
+    const a = one.events[at];
+    const b = other.events[at];
     if (!equal(a, b)) return `event ${at}: here ${show(a)}; there ${show(b)}`;
   }
   return null;

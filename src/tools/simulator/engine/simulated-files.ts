@@ -214,7 +214,8 @@ export class SimulatedFiles implements FileStore {
 
   #completeSyncs(): void {
     const { diskFull, diskSlowdown } = this.#site.defects;
-    for (let [next] = this.#pending; next !== undefined && !diskFull; [next] = this.#pending) {
+    while (this.#pending.length > 0 && !diskFull) {
+      const next = this.#pending[0]!;
       if (this.#site.nowUs() < next.startUs + next.durationUs * diskSlowdown) return;
       if (this.space?.writeFiles() === false) return;
       this.#durable = next.image;

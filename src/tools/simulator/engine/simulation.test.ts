@@ -45,7 +45,8 @@ describe("a sync", () => {
 
   it("one sync covers several writes as a group commit, and outputs wait for it", () => {
     const result = run(writing, { syncMsMin: 0, syncMsMax: 20 });
-    const [written, synced] = [of(result, "disk", "write"), of(result, "disk", "sync")];
+    const written = of(result, "disk", "write");
+    const synced = of(result, "disk", "sync");
     expect(written.length).toBe(200);
     // Syncs that complete together are merged, but the 200 writes still need many of them.
     expect(synced.length).toBeLessThan(150);
@@ -309,7 +310,8 @@ describe("time", () => {
         planned([{ kind: "clock-drift", at: 0, node: 0, partsPerMillion: 100_000 }]),
       ),
     );
-    const [call, answer] = [of(result, "call")[0]!, of(result, "answer", "waited")[0]!];
+    const call = of(result, "call")[0]!;
+    const answer = of(result, "answer", "waited")[0]!;
     expect(answer.at - call.at).toBeLessThan(910);
     expect(Math.round(waited(result)[0]!)).toBe(1_000);
   });

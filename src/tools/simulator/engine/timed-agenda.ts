@@ -62,7 +62,10 @@ export class TimedAgenda implements Agenda {
   #shift(): Item | undefined {
     const item = this.#dueNow[this.#first];
     this.#dueNow[this.#first++] = undefined;
-    if (this.#first === this.#end) this.#first = this.#end = 0;
+    if (this.#first === this.#end) {
+      this.#first = 0;
+      this.#end = 0;
+    }
     return item;
   }
 }

@@ -23,7 +23,9 @@ const possibleSends = (words: readonly Word[], seen: readonly Word[], own: reado
   });
 
 describe("a Byzantine node with the arbitrary behaviour", () => {
-  const [attack, retreat, mine] = [message("attack"), message("retreat"), message("mine")];
+  const attack = message("attack");
+  const retreat = message("retreat");
+  const mine = message("mine");
 
   it("a Byzantine node may send its own message, nothing, or any message of the vocabulary", () => {
     expect(possibleSends([attack, retreat], [], [mine]).map((said) => said.map(({ body }) => body))).toEqual([

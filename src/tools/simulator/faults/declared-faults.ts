@@ -2,6 +2,7 @@ import { programOf } from "../../../model/index.ts";
 import { blackBoxesOf } from "../engine/black-box.ts";
 import type { Prepared } from "../scenario/prepare.ts";
 import type { FaultBudget } from "./fault.ts";
+import { partitionName, traitorName } from "./fault-names.ts";
 import { allPartitionForms, behavioursDefault, crashesRecover, faultLimits } from "./fault-plan.ts";
 
 const networkFaults = ({ model, dials }: Prepared): readonly string[] => {
@@ -18,11 +19,11 @@ const networkFaults = ({ model, dials }: Prepared): readonly string[] => {
 const partitionFaults = (n: number, { forms = allPartitionForms }: FaultBudget): readonly string[] => {
   // A bridge partition needs at least three processes.
   const drawn = n < 3 ? forms.map((form) => (form === "bridge" ? "full" : form)) : forms;
-  return n < 2 ? [] : [...new Set(drawn.map((form) => `${form} partition`)), "partition cut"];
+  return n < 2 ? [] : [...new Set(drawn.map(partitionName)), "partition cut"];
 };
 
 const scriptedFaults = ({ plan = [] }: Prepared["setup"]): readonly string[] =>
-  plan.map((fault) => (fault.kind === "partition" ? `${fault.form} partition` : fault.kind));
+  plan.map((fault) => (fault.kind === "partition" ? partitionName(fault.form) : fault.kind));
 
 /**
  * The faults that a scenario's model, settings and fault budget allow, named as in `CampaignResult.struck`. A campaign
@@ -43,10 +44,7 @@ export const declaredFaults = (prepared: Prepared): readonly string[] => {
   const drawn = [
     // Network faults need at least two processes, because they do not affect a process's messages to itself.
     ...onlyIf(sends && nodes.length > 1, ...networkFaults(prepared)),
-    ...onlyIf(
-      allowed.byzantine > 0,
-      ...(budget.behaviours ?? behavioursDefault).map((behaviour) => `traitor ${behaviour}`),
-    ),
+    ...onlyIf(allowed.byzantine > 0, ...(budget.behaviours ?? behavioursDefault).map(traitorName)),
     ...onlyIf(allowed.crash > 0, "crash"),
     ...onlyIf(restarts, "recovery"),
     ...onlyIf(restarts && writes, "unsynced write lost"),

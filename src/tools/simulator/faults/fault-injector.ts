@@ -6,6 +6,7 @@ import type { World } from "../engine/world.ts";
 import type { SimulatedNetwork } from "../network/simulated-network.ts";
 import { DiskDamage } from "./disk-damage.ts";
 import { type Fault, isCandidate } from "./fault.ts";
+import { partitionName } from "./fault-names.ts";
 import { crashesRecover } from "./fault-plan.ts";
 
 /**
@@ -62,7 +63,7 @@ export class FaultInjector {
     const node = "node" in fault ? nodes[fault.node] : undefined;
     // Crashes and disk damage are counted elsewhere, and only if they take effect.
     if (fault.kind !== "crash" && fault.kind !== "damaged-disk")
-      recorder.strike(fault.kind === "partition" ? `${fault.form} partition` : fault.kind);
+      recorder.strike(fault.kind === "partition" ? partitionName(fault.form) : fault.kind);
     if (fault.kind !== "crash") reporter.fault(fault, "begin");
     switch (fault.kind) {
       case "crash":
@@ -175,7 +176,8 @@ export class FaultInjector {
   /** Restarts the node if it crashed while its disk had the defect. */
   #mendDisk(node: SimulatedNode, defect: "diskFull" | "hasBadReads"): void {
     node[defect] = false;
-    if (this.#crashedOnBadDisk.delete(node.id)) this.recover(node);
+    const hasCrashed = this.#crashedOnBadDisk.delete(node.id);
+    if (hasCrashed) this.recover(node);
   }
 
   #beginCrash(fault: Extract<Fault, { readonly kind: "crash" }>, node: SimulatedNode): void {

@@ -94,7 +94,8 @@ export class MessageBlocks {
 
   add(block: Block): void {
     if (!block.drops) this.holdsUntilUs = Math.max(this.holdsUntilUs, block.untilUs);
-    if (this.#blocks.push(block) > this.#blocksMax) this.#blocks.shift();
+    this.#blocks.push(block);
+    if (this.#blocks.length > this.#blocksMax) this.#blocks.shift();
   }
 
   /** The block that withholds a message, if there is one. */

@@ -73,7 +73,8 @@ export class Moments {
     const count = sighting.count++;
     const isHit = this.#choices.chance(aimDecision, which, count, rate);
     const moment = isHit ? { id: hashWord(which, count) & 0xfffffff, earlier: [...sighting.bookmarks] } : undefined;
-    if (sighting.bookmarks.push(bookmark) > bookmarksMax) sighting.bookmarks.shift();
+    sighting.bookmarks.push(bookmark);
+    if (sighting.bookmarks.length > bookmarksMax) sighting.bookmarks.shift();
     return moment;
   }
 

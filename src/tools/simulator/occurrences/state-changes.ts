@@ -21,7 +21,8 @@ export class StateChanges {
   }
 
   see(instance: Instance): void {
-    const [initial, now] = [this.#initialOf(instance), stateFieldsOf(instance.state)];
+    const initial = this.#initialOf(instance);
+    const now = stateFieldsOf(instance.state);
     try {
       for (const name in now) if (!this.#changed.has(name) && !equal(initial[name], now[name])) this.#changed.add(name);
       for (const name in initial) if (!(name in now)) this.#changed.add(name);

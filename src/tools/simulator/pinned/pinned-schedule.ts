@@ -13,6 +13,8 @@ import { UsageError } from "../scenario/usage-error.ts";
  *
  * A node's writes are normally synced as soon as possible. After a `delay sync` step, only `sync` steps sync them. This
  * lasts until a `sync` step covers all pending writes, or the node recovers from a crash.
+ *
+ * Replay strings store the index of a kind, so add new kinds at the end.
  */
 const stepKinds = ["deliver", "timer", "call", "crash", "recover", "clock step", "delay sync", "sync"] as const;
 const kindsMax = 16;

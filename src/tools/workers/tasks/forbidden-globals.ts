@@ -136,6 +136,7 @@ export const loadWithoutGlobals = async <Loaded>(
   try {
     return await load();
   } finally {
-    [isLoading, hint] = [false, ""];
+    isLoading = false;
+    hint = "";
   }
 };

@@ -42,7 +42,8 @@ const checkUnchanged = ({ replayId }: Loaded, { scenario, replay, anyway }: Repl
   if (anyway === true || scenario.kind !== "file" || !replay.scenario.startsWith("file:")) return;
   const hashesIn = (id: string): readonly string[] => id.replaceAll("file:", "").split(" ");
   for (const [at, file] of [scenario, scenario.upgradeFrom].entries()) {
-    const [hash, wanted] = [hashesIn(replayId)[at], hashesIn(replay.scenario)[at]];
+    const hash = hashesIn(replayId)[at];
+    const wanted = hashesIn(replay.scenario)[at];
     if (file === undefined || hash === wanted) continue;
     // After the hash of a system come the versions of Node and of its database servers.
     if (hash?.split("-", 1)[0] === wanted?.split("-", 1)[0])

@@ -13,7 +13,8 @@ const isLarge = (paths: readonly string[], stdin?: Buffer, memoryMb = 1_024): bo
 const megabytes = 25 * 1024 * 1024;
 
 it("a history over 24 MB is checked in a separate process, whether it is a file, a folder, gzip or stdin", () => {
-  const [small, large] = [join(folder, "small.jsonl"), join(folder, "large.jsonl")] as const;
+  const small = join(folder, "small.jsonl");
+  const large = join(folder, "large.jsonl");
   for (const path of [small, large]) writeFileSync(path, "{}\n");
   truncateSync(large, megabytes);
   const run = join(folder, "run");

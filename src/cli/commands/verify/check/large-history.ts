@@ -44,7 +44,8 @@ const fileSize = (path: string): number => {
   const file = openSync(path, "r");
   try {
     const { size } = fstatSync(file);
-    const [head, tail] = [Buffer.alloc(2), Buffer.alloc(4)];
+    const head = Buffer.alloc(2);
+    const tail = Buffer.alloc(4);
     readSync(file, head, 0, 2, 0);
     readSync(file, tail, 0, 4, Math.max(0, size - 4));
     return textSize(size, head, tail);

@@ -61,7 +61,8 @@ const hasBareEmptyCell = ([header, ...rows]: readonly TableRow[]): boolean =>
 const rowsOf = (source: SourceText, { offset: start, delimiter }: Header): readonly TableRow[] => {
   const bytes = Buffer.from(source.text.slice(start));
   const rows: TableRow[] = [];
-  let [offset, bytesRead] = [start, 0];
+  let offset = start;
+  let bytesRead = 0;
   const hasEmptyQuotes = bytes.includes('""');
   const add = (cells: (string | null)[], { bytes: end }: Info): null => {
     rows.push({ cells, offset });

@@ -61,11 +61,14 @@ const newFolder = (parent: string): string => {
 /** Creates `STORE/WORKLOAD/TIME`, as Maelstrom does. */
 export const createRunFolder = (store: string, workload: string): RunFolder => {
   const path = newFolder(join(store, workload));
-  const [logFolder, workFolder] = [join(path, "node-logs"), join(path, "work")];
+  const logFolder = join(path, "node-logs");
+  const workFolder = join(path, "work");
   for (const folder of [logFolder, workFolder]) mkdirSync(folder);
   for (const folder of [store, dirname(path)]) linkLatest(join(folder, "latest"), path);
-  const [history, trace] = [join(path, "history.jsonl"), join(path, "trace.jsonl")];
-  const [page, results] = [join(path, "history.html"), join(path, "results.json")];
+  const history = join(path, "history.jsonl");
+  const trace = join(path, "trace.jsonl");
+  const page = join(path, "history.html");
+  const results = join(path, "results.json");
   return { path, logFolder, workFolder, history, trace, page, results };
 };
 

@@ -37,7 +37,8 @@ export const withheldRecord: StricterRule = ({ history }) => {
   const ends = new Map<string, bigint>();
   const finals = new Map<string, { readonly offsets: object; readonly emptyPolls: number }>();
   for (const { process, type, f, value, "seek-to-beginning": rewinds } of history) {
-    const [[, first, placed] = []] = f === "assign" ? [] : (value as readonly (readonly unknown[])[]);
+    const microOperations = f === "assign" ? [] : (value as readonly (readonly unknown[])[]);
+    const [, first, placed] = microOperations[0] ?? [];
     const final = finals.get(process);
     if (f === "send" && type === "ok") {
       const offset = toBigInt((placed as readonly unknown[])[0]);

@@ -239,7 +239,9 @@ class BankSearch {
     if (countMax > poolMax && unused > poolMax) this.#isExhaustive = false;
     else for (const read of candidates) this.#reach(position, read, countMax, this.#pool.latest(horizon, kindsMax));
     const isComplete = balances === undefined || (unused <= countMax && unused <= Math.max(1, kindsMax));
-    if (!isComplete && ++position.stage < stages.length) this.#enqueue(index);
+    if (isComplete) return undefined;
+    position.stage++;
+    if (position.stage < stages.length) this.#enqueue(index);
     return undefined;
   }
 
@@ -259,7 +261,10 @@ class BankSearch {
     // For each account, the index of the last transfer in `optional` that touches it. Beyond that index, only
     // indeterminate transfers from the pool can still change the account's balance.
     const lastOf = change.map(() => -1);
-    for (const [index, at] of optional.entries()) lastOf[moves[at]!.from] = lastOf[moves[at]!.to] = index;
+    for (const [index, at] of optional.entries()) {
+      lastOf[moves[at]!.from] = index;
+      lastOf[moves[at]!.to] = index;
+    }
     const visit = (taken: readonly number[]): boolean => {
       this.#place(position, chosen, taken, read);
       return false;

@@ -26,7 +26,9 @@ export const fundedOrder = (
   let stepsLeft = transfers.length + detoursMax;
   const extend = (left: readonly number[], unused: readonly number[]): boolean => {
     if (left.length === 0) return true;
-    if (stepsLeft-- <= 0 || !effort.spend()) return false;
+    stepsLeft--;
+    if (stepsLeft < 0) return false;
+    if (!effort.spend()) return false;
     const ready = [...left, ...unused.filter((at) => moves[at]!.to === moves[left[0]!]!.from)];
     return ready.some((at) => {
       const move = moves[at]!;

@@ -62,7 +62,9 @@ export class LostAdditions {
     let tried = 0;
     const fill = (left: number, from: number, all: readonly number[]): boolean => {
       if (left === 0) return true;
-      for (let at = from; at < all.length && used.length < partsMax && ++tried < triedMax; at++) {
+      for (let at = from; at < all.length && used.length < partsMax; at++) {
+        tried++;
+        if (tried >= triedMax) return false;
         const known = this.#byDelta.get(all[at]!)!;
         if (known.used === known.calls.length || known.calls[known.used]! >= rank) continue;
         if (all.at(-1)! > 0 && all[at]! > left) continue;

@@ -48,7 +48,8 @@ export const orderByPrecedence = ({ after, before, pairs }: Precedence): Precede
   let begun = 0;
   let ended = 0;
   const release = (operation: number): void => {
-    if (--blockers[operation]! === 0) ready.push(operation);
+    blockers[operation]!--;
+    if (blockers[operation] === 0) ready.push(operation);
   };
   while (order.length < count) {
     while (blockers[byEnd[ended]!] === placed) ended++;

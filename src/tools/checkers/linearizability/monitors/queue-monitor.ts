@@ -211,7 +211,10 @@ class QueueChecker<V extends string | number | boolean> {
           "dequeue → empty, but the queue was never empty during that call",
         );
       }
-      value.enqueuedAfter = value.enqueuedBefore = value.dequeuedAfter = value.dequeuedBefore = moment;
+      value.enqueuedAfter = moment;
+      value.enqueuedBefore = moment;
+      value.dequeuedAfter = moment;
+      value.dequeuedBefore = moment;
     }
     const order = orderOfValues([...kept, ...dummies]);
     if ("first" in order) {
@@ -247,7 +250,8 @@ class Gaps {
 
   /** Among the values that must be in the queue at `moment`, the one that stays longest. */
   #at(moment: number): QueueValue | undefined {
-    let [low, high] = [0, this.#certain.length];
+    let low = 0;
+    let high = this.#certain.length;
     while (low < high) {
       const middle = (low + high) >> 1;
       if (this.#certain[middle]!.enqueuedBefore < moment) low = middle + 1;
@@ -281,10 +285,13 @@ class Gaps {
 const operationsInOrder = (values: readonly QueueValue[]): readonly number[] => {
   const enqueued = new Float64Array(values.length);
   const dequeued = new Float64Array(values.length);
-  let [enqueue, dequeue] = [Number.NEGATIVE_INFINITY, Number.NEGATIVE_INFINITY];
+  let enqueue = Number.NEGATIVE_INFINITY;
+  let dequeue = Number.NEGATIVE_INFINITY;
   for (const [at, { enqueuedAfter, dequeuedAfter }] of values.entries()) {
-    enqueued[at] = enqueue = Math.max(enqueue, enqueuedAfter);
-    dequeued[at] = dequeue = Math.max(dequeue, dequeuedAfter, enqueue);
+    enqueue = Math.max(enqueue, enqueuedAfter);
+    dequeue = Math.max(dequeue, dequeuedAfter, enqueue);
+    enqueued[at] = enqueue;
+    dequeued[at] = dequeue;
   }
   const order: number[] = [];
   let out = 0;

@@ -68,7 +68,8 @@ export const orderOfValues = (values: readonly QueueValue[]): readonly QueueValu
   const enqueues = new Frontier(values, "enqueuedAfter", "enqueuedBefore");
   const dequeues = new Frontier(values, "dequeuedAfter", "dequeuedBefore");
   const satisfy = (value: QueueValue): void => {
-    if (++value.satisfied === 2) ready.push(value);
+    value.satisfied++;
+    if (value.satisfied === 2) ready.push(value);
   };
   while (order.length < values.length) {
     enqueues.advance(satisfy);

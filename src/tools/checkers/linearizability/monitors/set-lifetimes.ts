@@ -210,7 +210,8 @@ export class SetLifetimes<V extends string | number> {
   /** The position in `reads` of the first read invoked after `rank`. */
   #firstReadAfter(rank: number): number {
     const { invoked } = this.#observed;
-    let [low, high] = [0, this.reads.length];
+    let low = 0;
+    let high = this.reads.length;
     while (low < high) {
       const middle = (low + high) >> 1;
       if (invoked[this.reads[middle]!]! < rank) low = middle + 1;

@@ -149,7 +149,10 @@ class GrowingSet<V extends string | number> {
         if (latest >= 0 && returned[at]! < invoked[latest]!) this.#reportInversion(steps, latestStep, latest, step, at);
       }
       const last = operations.at(-1);
-      if (last !== undefined && (latest < 0 || invoked[last]! > invoked[latest]!)) [latest, latestStep] = [last, step];
+      if (last !== undefined && (latest < 0 || invoked[last]! > invoked[latest]!)) {
+        latest = last;
+        latestStep = step;
+      }
     }
   }
 

@@ -56,7 +56,8 @@ export class TransferPool {
 
   /** The number of transfers, used or not, that were invoked before a rank. */
   countBefore(before: number): number {
-    let [low, high] = [0, this.#members.length];
+    let low = 0;
+    let high = this.#members.length;
     while (low < high) {
       const middle = (low + high) >> 1;
       if (this.#problem.invoked[this.#members[middle]!]! < before) low = middle + 1;
@@ -155,7 +156,8 @@ export const contradictingNeighbour = (problem: BankProblem, read: number, effor
     .reverse();
   const later = all.filter((at) => invoked[at]! > returned[read]!).slice(0, neighboursMax);
   return [...earlier, ...later].find((neighbour) => {
-    const [first, second] = neighbour < read ? [neighbour, read] : [read, neighbour];
+    const first = Math.min(neighbour, read);
+    const second = Math.max(neighbour, read);
     const change = reads[second]!.map((balance, account) => balance - reads[first]![account]!);
     const optional: number[] = [];
     for (let at = 0; at < moves.length && invoked[at]! < returned[second]!; at++) {
@@ -164,7 +166,8 @@ export const contradictingNeighbour = (problem: BankProblem, read: number, effor
     }
     effort.stepsMax = effort.steps + stepsPerNeighbourMax;
     const pool = new TransferPool(problem, optional, effort);
-    const [before, countMax] = [returned[second]!, Number.POSITIVE_INFINITY];
+    const before = returned[second]!;
+    const countMax = Number.POSITIVE_INFINITY;
     const kinds = pool.latest(before, countMax);
     return optional.length <= poolMax && !pool.explain(change, { countMax, before, kinds, visit: () => true });
   });

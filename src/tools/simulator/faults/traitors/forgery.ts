@@ -91,20 +91,26 @@ const drawPart = (message: unknown, { dice }: Means): Part => {
  */
 export const forgeAt = (place: Part, other: unknown, means: Means, levelsMax: number = Infinity): Forgery => {
   const { dice } = means;
-  let [part, value] = [place, other];
+  let part = place;
+  let value = other;
   const substitutions = [...differences(part.name, part.value, value)];
   const fallback = dice.pick<Fallback>(["claim", "fake"]);
   const fallbackElsewhere = dice.pick<Fallback>(["keep", "keep", fallback]);
   // How many enclosing levels are made consistent. A partly consistent lie tests the checks that compare two fields.
   let levels = Math.min(levelsMax, dice.pick([0, 1, 2, 3, Infinity, Infinity, Infinity]));
-  for (let parent = part.parent; parent !== null; part = parent, parent = part.parent) {
+  while (part.parent !== null) {
+    const { parent } = part;
     if (typeof value === "object") substitutions.push({ name: "", from: digestOf(part.value), to: digestOf(value) });
-    const [{ index }, replacement, fits] = [part, value, levels-- > 0];
+    const { index } = part;
+    const replacement = value;
+    const fits = levels > 0;
+    levels--;
     const changed = mapChildren(parent, (child) => {
       if (child.index === index) return replacement;
       return fits ? substitute(child, substitutions, fallbackElsewhere, means) : child.value;
     });
     value = sealed(parent.value, changed, fallback, means);
+    part = parent;
   }
   return { body: value, substitutions };
 };

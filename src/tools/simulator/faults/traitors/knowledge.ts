@@ -64,7 +64,8 @@ export class Knowledge {
 
   learn({ channel, keys, body }: Word): void {
     const word = { channel, keys, body };
-    if (this.#messages.add(kindOf(word), hashPlain(0, body), word)) this.#learnPart(rootOf(body));
+    const isNew = this.#messages.add(kindOf(word), hashPlain(0, body), word);
+    if (isNew) this.#learnPart(rootOf(body));
   }
 
   get kinds(): readonly number[] {
@@ -107,7 +108,8 @@ export class Knowledge {
     const hash = hashPlain(0, value);
     if (name.endsWith("[]")) this.#parts.add(name, hash, value);
     if (typeof value === "string") this.#parts.add("text", hash, value);
-    if (!this.#parts.add(sortOf(part), hash, value)) return;
+    const isNew = this.#parts.add(sortOf(part), hash, value);
+    if (!isNew) return;
     if (isSigned(value) && verifySymbolically(value)) this.#learnSignature(value);
     for (const child of childrenOf(part)) this.#learnPart(child);
   }

@@ -3,6 +3,7 @@ import type { SimulatedNode } from "../../engine/simulated-node.ts";
 import type { World } from "../../engine/world.ts";
 import { Adversary, type Word, wordsOf } from "../adversary.ts";
 import type { Fault } from "../fault.ts";
+import { traitorName } from "../fault-names.ts";
 import { traitorsIn } from "../fault-plan.ts";
 import { type Addressed, Fabricator } from "./fabricator.ts";
 import { Knowledge } from "./knowledge.ts";
@@ -61,7 +62,7 @@ export class Traitors {
       ...(speaksOutOfTurn && isExposed() ? (fabricator?.outOfTurn(received) ?? []) : []),
     ];
     if (node.behaviour === "twins" ? intended.length > 0 : differ(actual, intended))
-      recorder.strike(`traitor ${node.behaviour}`);
+      recorder.strike(traitorName(node.behaviour));
     return actual;
   }
 
@@ -104,7 +105,7 @@ export class Traitors {
       const own = intended.filter((message) => message.to === to);
       if (to === node.id || (own.length === 0 && !isOutOfTurn)) return [];
       const actual = this.adversary.says(node.id, behaviour, to, own);
-      if (differ(actual, own)) recorder.strike(`traitor ${behaviour}`);
+      if (differ(actual, own)) recorder.strike(traitorName(behaviour));
       return actual.map(({ channel, keys, body }) => ({ channel, keys, body, to }));
     });
   }

@@ -74,7 +74,8 @@ export class Twins implements Machine {
   deliver(message: Message): boolean {
     const sender = this.#senders.get(message);
     if (sender !== undefined) return sender.deliver(message);
-    if (++this.#received % this.#periodLength === 0) this.#connections.clear();
+    this.#received++;
+    if (this.#received % this.#periodLength === 0) this.#connections.clear();
     const receivers = this.#twins.filter(
       (_, twin) => this.#site.rounds?.twinReceives(twin as Twin, message) ?? this.#isConnected(twin, message.from),
     );

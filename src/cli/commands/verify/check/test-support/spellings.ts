@@ -150,7 +150,9 @@ const eventRecords =
       ["input", "output"],
       ["args", "result"],
     ] as const);
-    const [client, f, prefix] = [pick(draw, ["process", "client"]), pick(draw, ["f", "op"]), pick(draw, ["", "web-"])];
+    const client = pick(draw, ["process", "client"]);
+    const f = pick(draw, ["f", "op"]);
+    const prefix = pick(draw, ["", "web-"]);
     const { nameOf, functions } = codesOf(calls, draw);
     const found = pick(draw, [undefined, "found", "exists"]);
     const records = eventsOf(calls, draw).map(({ call, process, type, value, error, time }) => ({
@@ -233,7 +235,8 @@ const setStructs: Spelling = (calls, draw) => {
   const kept = calls.filter(({ outcome }) => outcome !== "fail");
   const answersUpdate = ({ f, answer }: Call): boolean => (f === "add" || f === "remove") && answer !== undefined;
   if (!kept.some(({ f }) => f === "contains") || kept.some(answersUpdate)) return undefined;
-  const [field, zero] = [pick(draw, ["Value", "Ok", "Exists"]), pick(draw, [0, false, ""])];
+  const field = pick(draw, ["Value", "Ok", "Exists"]);
+  const zero = pick(draw, [0, false, ""]);
   const records = kept.map(({ process, f, argument, outcome, answer, start, end }) => ({
     ClientId: process,
     Input: { Op: f, Value: argument ?? 0 },
