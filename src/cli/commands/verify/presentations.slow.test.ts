@@ -141,7 +141,7 @@ it("quorate maelstrom test has the settings and limits of each challenge", async
 
 type Call = readonly [at: number, client: number, f: string, value: unknown, more?: Partial<HistoryEvent>];
 const final = { final: true };
-const timeout = { type: "info", error: "timeout" };
+const timeout = { type: "info", error: "timeout" } as const;
 
 it.each<[string, string, Call[]]>([
   [
