@@ -10,7 +10,7 @@ import { prepareDatabases } from "./databases/prepare-database.ts";
 import type { Namespace } from "./modules/namespaces.ts";
 import { loadSharedModules } from "./modules/shared-modules.ts";
 import { installSimulation } from "./node/install.ts";
-import { assertionsIn } from "./run/assertions.ts";
+import { assertionsIn, mayAssert } from "./run/assertions.ts";
 import { hostsOf } from "./run/hosts.ts";
 import { isSystem, type System } from "./system.ts";
 import { runCalmly, systemScenario } from "./system-scenario.ts";
@@ -51,7 +51,7 @@ const describeSystem = (file: string, wanted: string | undefined) => {
     (sim) =>
       systemsIn(exports).get(name)!.test(sim);
   const isShared = [...systems.values()].some(({ test }) => String(test) !== String(system.test));
-  const assertions = isShared && !String(system.test).includes("assert") ? undefined : assertionsIn(file, isShared);
+  const assertions = isShared && !mayAssert(system.test) ? undefined : assertionsIn(file, isShared);
   return { name, system, plan: { ...system, hosts: hostsOf(file, system), testOf, assertions } };
 };
 

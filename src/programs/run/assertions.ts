@@ -4,6 +4,7 @@ import { basename } from "node:path";
 import type { Remarks } from "../../tools/simulator/campaign/box-summary.ts";
 import { modules } from "../modules/module-set.ts";
 import { placeOf } from "../modules/stack-traces.ts";
+import type { System } from "../system.ts";
 
 /** The calls of `assert` in a system's file. */
 export interface Assertions {
@@ -26,6 +27,10 @@ const callsAssert = /^(?!\s*\/?\*)(?:(?!\/\/ ).)*?(?<![\w.])assert(?:\.(?!fail\b
 
 /** A check may also be in a file that this one imports, or have a name that is imported from `node:assert`. */
 const suggestsCheck = /\b(?:assert|expect)[.(]|\b(?:throw|linearizable)\b|from ["']\.|\} from ["'](?:node:)?assert/;
+
+/** In the compiled form of an ES module, `assert` reads as `$import0$.default` or `$import0$.strict`. */
+export const mayAssert = (test: System["test"]): boolean =>
+  /assert|\$import\d+\$\.(?:default|strict)\b/.test(String(test));
 
 export const assertionsIn = (file: string, areShared: boolean): Assertions => {
   const text = readFileSync(file, "utf8");
