@@ -38,6 +38,26 @@ const orbitOf = (low: number, high: number, managers: number): number => {
   return orbit;
 };
 
+/** Replaces each state by the one of its orbit in which the managers are sorted. */
+const sortManagers = (states: Int32Array, count: number, managers: number): void => {
+  // In each word, the managers have two bits each.
+  const managersMask = (1 << (2 * managers)) - 1;
+  for (let index = 0; index < count * 2; index += 2) {
+    const low = states[index]!;
+    const high = states[index + 1]!;
+    const parts = Array.from({ length: managers }, (_, at) => partOf(low, high, managers, at)).sort((a, b) => a - b);
+    let newLow = low & ~managersMask;
+    let newHigh = high & ~managersMask;
+    for (const [at, part] of parts.entries()) {
+      newLow |= (part & 3) << (2 * at);
+      newHigh |= ((part >> 2) & 1) << at;
+      newHigh |= (part >> 3) << (managers + at);
+    }
+    states[index] = newLow;
+    states[index + 1] = newHigh;
+  }
+};
+
 /**
  * Two-phase commit as a packed system, in which a sent message is never removed. TLC and Stateright count 288 distinct
  * and 1,146 generated states with 3 managers, and 8,832 and 58,146 with 5. These form 80 and 314 orbits. (Stateright
@@ -101,23 +121,6 @@ export const twoPhaseCommit = (managers: number): PackedSystem => {
     },
     invariants: [agreement(managers)],
     orbitOf: (low, high) => orbitOf(low, high, managers),
-    representatives: (states, count) => {
-      for (let index = 0; index < count * 2; index += 2) {
-        const low = states[index]!;
-        const high = states[index + 1]!;
-        const parts = Array.from({ length: managers }, (_, at) => partOf(low, high, managers, at)).sort(
-          (a, b) => a - b,
-        );
-        let newLow = low & ~((1 << decided) - 1);
-        let newHigh = high & ~((1 << sent) - 1);
-        for (const [at, part] of parts.entries()) {
-          newLow |= (part & 3) << (2 * at);
-          newHigh |= ((part >> 2) & 1) << at;
-          newHigh |= (part >> 3) << (managers + at);
-        }
-        states[index] = newLow;
-        states[index + 1] = newHigh;
-      }
-    },
+    representatives: (states, count) => sortManagers(states, count, managers),
   };
 };
