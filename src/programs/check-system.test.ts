@@ -27,3 +27,23 @@ it.each([
   [{ timeoutMs: Number.POSITIVE_INFINITY }, /up to a billion/],
   [{ test: undefined }, /test of the system must be a function/],
 ])("refuses %j", (change, message) => expect(() => checkSystem({ ...valid, ...change } as never)).toThrow(message));
+
+it("accepts 32 hosts, and refuses 33", () => {
+  const withHosts = (length: number) => () =>
+    checkSystem({
+      ...valid,
+      hosts: Object.fromEntries(Array.from({ length }, (_, at) => [`h${at}`, { run: "a.ts" }])),
+    });
+  expect(withHosts(32)).not.toThrow();
+  expect(withHosts(33)).toThrow("a system can have 32 hosts, not 33");
+});
+
+it.each([
+  ["postgres", "port unix_socket_directories data_directory hba_file fsync ssl tcp_user_timeout"],
+  ["redis", "port bind unixsocket dir logfile include requirepass user replicaof slaveof cluster-enabled sentinel"],
+])("refuses the settings of %s for ports, files, users and replication", (kind, names) => {
+  for (const name of names.split(" "))
+    expect(() => checkSystem({ ...valid, hosts: { db: { [kind]: { settings: { [name]: 1 } } } as never } })).toThrow(
+      `can't set ${name},`,
+    );
+});

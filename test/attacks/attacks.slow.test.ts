@@ -53,3 +53,14 @@ describe("the default search on Zyzzyva", () => {
     expect(runSaved(zyzzyva, writeSavedRun(saveRun(prepared, source, "A")))).toMatchObject([{ property: "A" }]);
   });
 });
+
+// Replay strings rely on this. It also notices any change to how plain runs, harsh runs and rounds draw their faults.
+it.each([
+  ["fair-loss", "byzantine", 543_201_477],
+  ["fair-loss", "crash-recovery", 3_361_665_092],
+  ["arbitrary", "crash-stop", 1_908_410_418],
+] as const)("a search with %s links and %s nodes has the hash that it had in 0.5.0", (network, nodes, hash) =>
+  expect(
+    runCampaign(prepare(zyzzyva, { repaired: true }, { network, nodes }), { runs: 40, shrinkRunsMax: 0 }).hash,
+  ).toBe(hash),
+);

@@ -22,7 +22,7 @@ export const programs = {
   },
   "programs: the working folder and Node's options": {
     sources: ["src/programs/node-options", "src/programs/modules/"],
-    works: tests("test/programs/startup.slow.test.ts", "starts as on Node", "a host", "the code hash"),
+    works: tests("test/programs/startup.slow.test.ts", "starts as on Node", "a host", "the code hash", "addon"),
     refuses: "test/programs/startup.slow.test.ts: refuses",
   },
   "programs: the cache of compiled files": {
@@ -58,7 +58,7 @@ export const programs = {
   },
   "programs: what happened in the runs": {
     sources: ["src/programs/run/calls", "src/tools/simulator/campaign/box-"],
-    works: "test/programs/what-happened.slow.test.ts: has only the outcomes",
+    works: "test/programs/what-happened.slow.test.ts",
     refuses: "test/programs/what-happened.slow.test.ts: names the wrong port",
   },
   "programs: bodies and closes in stories": {
@@ -68,17 +68,32 @@ export const programs = {
   },
   "programs: Postgres": {
     sources: ["src/programs/databases/"],
-    works: tests(databases, "Postgres follows the virtual clock", "Postgres repeats", "init takes"),
-    refuses: tests(databases, "finds a lost update", "finds the commit whose reply", "an asynchronous commit"),
+    works: tests(
+      databases,
+      "Postgres follows the virtual clock",
+      "Postgres has the documented defaults",
+      "a commit takes",
+      "Postgres repeats",
+      "init takes",
+    ),
+    refuses: tests(
+      databases,
+      "finds a race between single statements",
+      "a replay string names",
+      "stuck in init",
+      "finds a lost update",
+      "finds the commit whose reply",
+      "an asynchronous commit",
+    ),
   },
   "programs: Redis": {
     sources: ["src/programs/databases/redis", "src/programs/databases/turns/"],
-    works: tests(databases, "Redis follows the virtual clock", "Redis repeats"),
+    works: tests(databases, "Redis follows the virtual clock", "Redis repeats", "Redis loses its data", "Redis is hit"),
     refuses: tests(databases, "finds a command that"),
   },
   "programs: database servers that fail or stay": {
     sources: ["src/programs/databases/supervisor", "src/programs/databases/tools", "src/programs/databases/turns/"],
-    works: tests(databases, "nothing is left after", "a server can't reach"),
+    works: tests(databases, "nothing is left after", "a server can't reach", "the library replaces the waits"),
     refuses: tests(databases, "refuses", "is undecided if"),
   },
   "programs: statements in stories": {
@@ -88,7 +103,7 @@ export const programs = {
   },
   "programs: stacks and source maps": {
     sources: ["src/programs/modules/stack-traces"],
-    works: "test/programs/stack-traces.slow.test.ts: a violation names the source's line",
+    works: "test/programs/stack-traces.slow.test.ts",
     refuses: "test/programs/what-happened.slow.test.ts: prints the stack of an exception",
   },
   "programs: the kernel's failures": {
@@ -98,7 +113,7 @@ export const programs = {
   },
   "programs: races with timers": {
     sources: ["src/programs/network/"],
-    works: "test/programs/network-faults.slow.test.ts: no delay that is aimed",
+    works: "test/programs/network-faults.slow.test.ts",
     refuses: "test/programs/network-faults.slow.test.ts: finds with random waits",
   },
   "programs: lost replies, and stories": {
@@ -139,7 +154,7 @@ export const programs = {
   "programs: shards and reports": {
     sources: ["src/programs/system-tasks"],
     works: tests("test/programs/commands.slow.test.ts", "merges shards", "writes a JUnit report"),
-    refuses: 'test/programs/commands.slow.test.ts: declines ["explore"',
+    refuses: "test/programs/commands.slow.test.ts: declines",
   },
   "programs: the studio": {
     sources: ["src/cli/commands/learn/studio/system-trace"],

@@ -14,7 +14,10 @@ export const tools = {
   },
   "simulator: what happened in the runs": {
     sources: ["src/tools/simulator/occurrences/", "src/tools/reports/audit/"],
-    works: "src/tools/reports/audit/slips.test.ts: the first ten lines reveal",
+    works: [
+      "src/tools/reports/audit/slips.test.ts: the first ten lines reveal",
+      "test/e2e/cli/user-file.slow.test.ts: say what happened",
+    ],
     refuses: "src/tools/reports/audit/slips.test.ts: whose name is nearly right",
   },
   "simulator: faults and traitors": {
@@ -42,7 +45,11 @@ export const tools = {
   },
   "simulator: determinism": {
     sources: ["src/tools/simulator/engine/", "src/tools/simulator/replay/"],
-    works: ["test/released/saved-runs.test.ts", "test/e2e/cli/run.slow.test.ts: gives the same hash for the same seed"],
+    works: [
+      "test/released/saved-runs.test.ts",
+      "test/attacks/attacks.slow.test.ts: has the hash that it had",
+      "test/e2e/cli/run.slow.test.ts: gives the same hash for the same seed",
+    ],
     refuses: "src/tools/simulator/replay/replay-string.test.ts: is rejected if any one character is wrong",
   },
   "quorate run": {
@@ -63,6 +70,7 @@ export const tools = {
       "starts no further run",
       "warns if --set",
       "says when",
+      "prints a violation in a pipe",
     ),
     refuses: tests(
       "test/e2e/cli/run.slow.test.ts",
@@ -334,7 +342,12 @@ export const tools = {
   },
   "quorate replay --inspect": {
     sources: ["src/cli/commands/verify/replay"],
-    works: "test/e2e/cli/inspect.slow.test.ts: stops once at each breakpoint",
+    works: tests(
+      "test/e2e/cli/inspect.slow.test.ts",
+      "stops once at each breakpoint",
+      "for longer than a step may take",
+      "waits on port 9229",
+    ),
     refuses: "test/e2e/cli/inspect.slow.test.ts: refuses a port that is in use",
   },
   "counterexamples of histories": {

@@ -3,8 +3,8 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { system } from "quorate/programs";
 import { assertHolds, type VerdictError } from "quorate/testing";
-import { afterAll, describe, expect, it } from "vitest";
-import { quorate, scratchFolder } from "../e2e/cli/command.ts";
+import { afterAll, describe, expect, it, onTestFinished, vi } from "vitest";
+import { quorate, quorateHere, scratchFolder } from "../e2e/cli/command.ts";
 import { servedTrace } from "./served-trace.ts";
 
 const cwd = scratchFolder();
@@ -29,8 +29,9 @@ const checking = (check) => system({ hosts: { api: { run: "./api.mjs" } }, fault
     check([...counts.filter(Boolean), await next()]);
   } });
 export const broken = checking((counts) => assert(new Set(counts).size === counts.length, "a count repeats"));
-export const right = checking((counts) => assert(counts.length > 0));`,
+export const right = checking((counts) => { assert(counts.length > 0); console.assert(false, "odd"); });`,
 );
+const remark = "An assertion of the test fails, but is only printed: Assertion failed: odd";
 
 const [broken, right] = ["api.system.mjs#broken", "api.system.mjs#right"] as const;
 const run = (...args: readonly string[]) => quorate(args, { cwd });
@@ -39,10 +40,13 @@ const read = (name: string): string => readFileSync(join(cwd, name), "utf8");
 const urlOf = (file: string): URL => new URL(file, pathToFileURL(`${cwd}/`));
 
 describe("assertHolds", () => {
-  it("resolves with the verdicts of a system that holds", async () =>
-    expect((await assertHolds(urlOf(right), { runs: 20 })).map(({ verdict }) => verdict)).toEqual(
-      Array(3).fill("holds"),
-    ));
+  it("resolves with the verdicts of a system that holds, and warns of each remark", async () => {
+    const warn = vi.spyOn(process, "emitWarning").mockImplementation(() => undefined);
+    onTestFinished(() => warn.mockRestore());
+    const verdicts = await assertHolds(urlOf(right), { runs: 20 });
+    expect(verdicts).toMatchObject(Array(3).fill({ verdict: "holds", strength: { runs: 20 } }));
+    expect(warn).toHaveBeenCalledWith(`${right}: ${remark}`, { code: "QUORATE_REMARK" });
+  });
 
   it("rejects with the story, and with a string that `quorate replay` takes", async () => {
     const error = (await assertHolds(urlOf(broken)).catch((thrown) => thrown)) as VerdictError;
@@ -77,6 +81,13 @@ it("the number of workers does not change the report", () => {
 it("merges shards", () => {
   for (const at of [1, 2])
     writeFileSync(join(cwd, `${at}.json`), run("run", right, "--runs", "40", "--shard", `${at}/2`, "--json").stdout);
+  expect(JSON.parse(read("1.json"))).toMatchObject({
+    calls: [
+      { name: "next", outcomes: expect.arrayContaining([{ kind: "value", text: '"1"', count: expect.any(Number) }]) },
+      { name: "GET api/next" },
+    ],
+    remarks: expect.arrayContaining([remark]),
+  });
   const { status, stdout } = run("merge", "1.json", "2.json");
   const counts = [.../^ {2}next: .*?\n(?! {4})/ms.exec(stdout)![0].matchAll(/×(\d+)/g)].map(([, count]) =>
     Number(count),
@@ -115,8 +126,10 @@ it.each([
   [["run", right, "--save-test", "saved.json"], "can't be saved as steps"],
   [["run", right, "--network", "fair-loss"], "programs have one system model"],
   [["run", right, "--upgrade-from", broken], "--upgrade-from is for state machines"],
-])("declines %j", (args, text) => {
-  const { status, stderr } = run(...args);
+])("declines %j", async (args, text) => {
+  const { status, stderr } = await quorateHere(
+    args.map((word) => (/\.(?:mjs|json)/.test(word) ? join(cwd, word) : word)),
+  );
   expect([status, stderr.replace(/\s+/g, " ")]).toEqual([64, expect.stringContaining(text)]);
 });
 

@@ -15,8 +15,10 @@ import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
+import { parseReplay } from "quorate/simulate";
 import { assertHolds } from "quorate/testing";
 import { expect, it, onTestFinished } from "vitest";
+import { compiledLibrary } from "../../src/programs/databases/library.ts";
 import { quorate, startQuorate } from "../e2e/cli/command.ts";
 import { firstSeed, runsOf } from "../support/scale.ts";
 import { testFolder } from "./like-node.ts";
@@ -69,6 +71,8 @@ const project = (host: string, test: string, faults?: string): string => {
 it("Postgres follows the virtual clock, and the verdict names the faults that don't reach it", async () => {
   const test = `const [a, b] = [await connect(), await connect("postgres://postgres@db?sslmode=no-verify")];
     assert(Math.abs((await value(a, "SELECT now()")) - Date.now()) < 20);
+    assert.match(new Date().toISOString(), /^2027-01-15T08:00:0/);
+    assert.equal(await value(a, "SELECT inet_client_addr()"), null);
     await takes(60_000, () => a.query("SELECT pg_sleep(60)"));
     await a.query("SELECT pg_advisory_lock(1)");
     assert.equal(await takes(3_000, () => b.query("SET lock_timeout = 3000; SELECT pg_advisory_lock(1)")), "55P03");
@@ -78,10 +82,12 @@ it("Postgres follows the virtual clock, and the verdict names the faults that do
     await b.end();
     await a.query("CREATE DATABASE other TEMPLATE postgres");
     await Promise.all([connect(), connect(), connect()]);
-    await a.query("SELECT count(clock_timestamp()) FROM generate_series(1, 100000)");
-    assert((await value(a, "SELECT now()")) <= Date.now()); ${call}`;
+    const readings = Number(await value(a, "SELECT count(DISTINCT clock_timestamp()) FROM generate_series(1, 100000)"));
+    assert(readings > 9_900 && readings <= 10_000, "the clock stands still after " + readings + " readings");
+    assert((await value(a, "SELECT now()")) <= Date.now());
+    assert.deepEqual(await sim.stop("db"), { code: 0, signal: null }); ${call}`;
   expect(await search("{ postgres: { settings: { max_connections: 4 } } }", test)).toEqual(
-    says(0, "full or damaged disks and descriptor limits on db"),
+    says(0, "lost writes, full or damaged disks and descriptor limits on db", "races in the middle of a query"),
   );
 });
 
@@ -94,6 +100,7 @@ it("Redis follows the virtual clock, and takes any user, password and TLS", asyn
     await a.set("text", "# Server\\r\\nname:db\\r\\n");
     const [[, text], [, info]] = await a.multi().get("text").info().exec();
     assert.deepEqual([text.length, /used_memory/.test(info + (await a.info("memory")))], [19, false]);
+    assert.match(info, /_version:.*role:master.*db0:keys=1/s);
     await b.bgsave();
     await sleep(500);
     await takes(0, async () => { for (let left = 10; left > 0; left--) await Promise.all([a.ping(), b.ping()]); });
@@ -103,16 +110,83 @@ it("Redis follows the virtual clock, and takes any user, password and TLS", asyn
 
 it("init takes a dump with COPY and includes, and each run starts from its data", async () => {
   const files = {
-    "init.sql":
+    "sql/init.sql":
       "\ufeffCREATE TABLE t (name text, at timestamptz DEFAULT now());\r\nALTER TABLE t OWNER TO postgres;\r\n\\i rows.sql\r\n",
-    "rows.sql": "COPY t (name) FROM stdin;\ncafé\ntea\n\\.\n",
+    "sql/rows.sql": "COPY t (name) FROM stdin;\ncafé\ntea\n\\.\n",
   };
   const test = `const db = await connect("postgres://my-app:any@db/Shop");
     assert.equal(await value(db, "SELECT upper(string_agg(name, ' ')) FROM t"), "CAFÉ TEA");
     assert(await value(db, "SELECT bool_and(now() - at BETWEEN '0' AND '12 s') FROM t"));
+    assert.equal(await value(db, "SELECT min(letter) FROM unnest('{a,B}'::text[]) letter"), "B");
     await db.query("DROP TABLE t; CREATE TABLE u (); CHECKPOINT"); ${call}`;
-  const host = '{ postgres: { user: "my-app", database: "Shop", init: "./init.sql" } }';
+  const host = '{ postgres: { user: "my-app", database: "Shop", init: "./sql/init.sql" } }';
   expect(await search(host, test, { files })).toEqual(says(0));
+});
+
+it("Postgres has the documented defaults, which only settings can change", async () => {
+  const test = `const db = await connect("postgres://app@db/app");
+    assert.deepEqual((await db.query("SELECT rolname FROM pg_roles WHERE rolsuper ORDER BY 1")).rows, [{ rolname: "app" }, { rolname: "postgres" }]);
+    await db.query("ALTER SYSTEM SET autovacuum = on");
+    await db.query("SELECT pg_reload_conf(), pg_sleep(1)");
+    const shown = [];
+    for (const name of ["shared_buffers", "autovacuum", "jit", "max_worker_processes", "max_files_per_process"])
+      shown.push(await value(db, "SHOW " + name));
+    assert.deepEqual(shown, ["8MB", "off", "off", "0", "100"]);
+    await db.query("COPY (SELECT WHERE false) TO PROGRAM 'test $(id -u) = ${process.getuid!() || 65_534}'"); ${call}`;
+  const host = '{ postgres: { user: "app", settings: { max_files_per_process: 100 } } }';
+  expect(await search(host, test, { runs: 1 })).toEqual(says(0));
+});
+
+it("a commit takes up to 1, 5 or 30 ms, depending on the run", async () => {
+  const test = `const db = await connect();
+    const clock = "SELECT extract(epoch FROM clock_timestamp()) * 1000 AS ms";
+    let longestMs = 0;
+    for (let left = 20; left > 0; left--) {
+      const [, before, , after] = await db.query("UPDATE t SET n = 1; " + clock + "; COMMIT; " + clock);
+      longestMs = Math.max(longestMs, after.rows[0].ms - before.rows[0].ms);
+    }
+    await sim.call("bound", () => [1, 5, 30].find((ms) => longestMs > 0.7 * ms && longestMs < ms + 0.1));`;
+  const { text } = await search(withTable, test, { runs: 12 });
+  expect(text.match(/\w+(?= ×)/g)!.sort(), text).toEqual(["1", "30", "5"]);
+});
+
+it("finds a race between single statements, and shows how long the later one waited", async () => {
+  const test = `const insert = "INSERT INTO t SELECT 7 WHERE NOT EXISTS (SELECT FROM t WHERE n = 7)";
+    await Promise.all([await connect(), await connect()].map((db) => sim.call("insert", () => db.query(insert))));
+    assert.equal(await value(await connect(), "SELECT count(*) FROM t WHERE n = 7"), "1");`;
+  expect(await search(withTable, test, { runs: 5 })).toEqual(says(1, "count=2", "1 row (after "));
+});
+
+it("Redis loses its data in a crash, unless it has appendonly", async () => {
+  const test = `const hosts = ["db", "kept"];
+    for (const host of hosts) {
+      const before = await redis("redis://" + host);
+      await before.set("k", "v");
+      before.disconnect();
+      await sim.stop(host, "SIGKILL");
+      await sim.start(host);
+    }
+    await sleep(1_000);
+    assert.deepEqual(await Promise.all(hosts.map(async (host) => (await redis("redis://" + host)).get("k"))), [null, "v"]); ${call}`;
+  const hosts = `${redis}, kept: { redis: { settings: { appendonly: "yes" } } }`;
+  expect(await search(hosts, test, { runs: 1 })).toEqual(says(0));
+});
+
+it.each([
+  ["clockSteps", "Math.abs((await db.time())[0] * 1_000 - Date.now()) < 1_100"],
+  ["pauses", "await Promise.race([db.ping(), sleep(100, false)])"],
+])("Redis is hit by %s", async (kind, isWell) => {
+  const test = `const db = await redis();
+    for (let left = 5; left > 0; left--) await sim.call("probe", async () => assert(${isWell}, "it is hit"));`;
+  expect(await search(redis, test, { faults: `{ ${kind}: 3 }`, runs: 30 })).toEqual(says(1, "it is hit"));
+});
+
+it("is undecided if only a server could get the faults of disks and descriptors", async () => {
+  const test = `const db = await redis(); await sim.call("set", () => db.set("k", "v"));`;
+  const faults = "{ fullDisks: 9, damagedDisks: 9, descriptorLimits: 9 }";
+  expect(await search(redis, test, { faults, runs: 12 })).toEqual(
+    says(2, "never injected: full disk, damaged disk, descriptor limit"),
+  );
 });
 
 const add = (
@@ -132,8 +206,13 @@ it("finds a lost update, which FOR UPDATE repairs", async () => {
 it("names the holder of a lock for which a statement waits forever", async () => {
   const test = `const [a, b] = [await connect(), await connect()];
     await a.query("BEGIN; LOCK t");
+    const gone = await connect();
+    await sim.call("leave", () => gone.query("BEGIN").then(() => gone.query("SELECT pg_sleep(0.2)")));
+    gone.connection.stream.destroy();
     await sim.call("read", () => b.query("TABLE t"));`;
-  expect(await search(withTable, test, { runs: 1 })).toEqual(says(1, "#2 waits for a lock held by #1"));
+  expect(await search(withTable, test, { runs: 1 })).toEqual(
+    says(1, "#2 waits for a lock held by #1", "#3 SELECT → pg_sleep=", "closes the connection #3 in a transaction"),
+  );
 });
 
 it("finds the commit whose reply is lost", async () => {
@@ -210,13 +289,22 @@ it.each(Object.entries(racing))("%s repeats its runs on one and two workers, wit
   expect(hashWith("2")).toBe(hashWith("1"));
 });
 
-it("a replay string works until init changes", () => {
+it("a replay string names the server's version, and is refused once init has changed", () => {
+  const cwd = project(withTable, "assert.fail();");
+  const options = ["--runs", "1", "--shrink-steps", "1", "--workers", "1", "--json"];
+  const [{ replay }] = JSON.parse(quorate(["run", "system.mjs", ...options], { cwd }).stdout).verdicts;
+  expect(parseReplay(replay).scenario).toMatch(/-node\d+-postgres\d+\.\d+-/);
+  writeFileSync(join(cwd, "init.sql"), init);
+  expect(quorate(["replay", replay, "system.mjs"], { cwd }).stderr.replace(/\s+/g, " ")).toContain(
+    "another Node, database server or init",
+  );
+});
+
+it("a replay string repeats a run with a database", () => {
   const cwd = project(withTable, add(""));
   const { stdout } = quorate(["run", "system.mjs", "--runs", "3", "--shrink-steps", "1"], { cwd });
   const replay = ["replay", /replay (run-\w+)/.exec(stdout)![1]!, "system.mjs"];
   expect(quorate(replay, { cwd }).stdout).toContain("Test is violated");
-  writeFileSync(join(cwd, "init.sql"), init);
-  expect(quorate(replay, { cwd }).stderr.replace(/\s+/g, " ")).toContain("another Node, database server or init");
 });
 
 it("shards, the studio and assertHolds take a system with a database", async () => {
@@ -342,6 +430,7 @@ it("refuses to run without the server or a compiler, with the remedy", () => {
   mkdirSync(join(cwd, "bin"));
   writeFileSync(join(cwd, "bin/redis-server"), "#!/bin/sh\n", { mode: 0o755 });
   expect(complaint()).toContain("there is no cc: apt install gcc libc6-dev");
+  expect(readdirSync(join(cwd, "quorate"))).toContain("libraries");
 });
 
 const processesIn = (folder: string): string[] =>
@@ -401,4 +490,14 @@ it("the gate for C rejects a warning, a wrong format and a fault that the linter
   expect({ status, text: stdout + stderr }).toEqual(
     says(1, "unused parameter", "clang-format-violations", "NullDereference"),
   );
+});
+
+it("the library replaces the waits that its header says it does, and none of the others", async () => {
+  const header = readFileSync("src/programs/databases/turns/turns.h", "utf8");
+  const [, replaced, kept] = /These waits end the turn:(.*)Every other wait keeps the turn(.*?)\n\/\/\n/s.exec(header)!;
+  const symbols = spawnSync("nm", ["-D", "--defined-only", await compiledLibrary()], { encoding: "utf8" }).stdout;
+  const defined = (text: string) => text.match(/\w+/g)!.filter((name) => symbols.includes(` T ${name}\n`));
+  expect(defined(replaced!)).toEqual(replaced!.match(/\w+/g));
+  // These two are replaced only to learn the id of a connection.
+  expect(defined(kept!)).toEqual(["accept", "accept4"]);
 });

@@ -39,6 +39,48 @@ it("finds with random waits that a request meets the server's closing of an idle
   expect(await search(answers, faults, getsOften(true), 20)).toEqual(says(0));
 });
 
+it("no fault strikes before the first call", async () => {
+  const test = `for (let left = 5; left > 0; left--) await fetch("http://api/");
+    assert.deepEqual(sim.faults(), []);
+    await sim.call("get", () => fetch("http://api/").catch(() => {}));`;
+  expect(await search(answers, "faults: { crashes: 9, resets: 9 },", test, 12)).toEqual(says(0));
+});
+
+it("data takes 0.2 to 5 ms", async () => {
+  const program =
+    'net.createServer((socket) => socket.on("data", () => socket.write(String(process.hrtime.bigint())))).listen(80);';
+  const test = `const socket = net.connect(80, "api"); await once(socket, "connect");
+    const delaysMs = [];
+    for (let left = 200; left > 0; left--) {
+      const sentNs = process.hrtime.bigint();
+      socket.write("a");
+      delaysMs.push(Number(BigInt(String(await once(socket, "data"))) - sentNs) / 1e6);
+    }
+    await sim.call("range", () => Math.min(...delaysMs).toFixed(1) + " to " + Math.max(...delaysMs).toFixed(0));`;
+  expect(await search(program, "faults: {},", test, 1)).toEqual(says(0, 'range: "0.2 to 5"'));
+});
+
+it("some runs split a small write, and some have small buffers, without any budget", async () => {
+  const test = `const socket = net.connect(80, "api"); await once(socket, "connect");
+    let isWhole = true;
+    for (let left = 10; left > 0 && isWhole; left--) isWhole = (socket.write("abcdef"), String(await once(socket, "data")) === "abcdef");
+    await sim.call("whole", () => isWhole);
+    socket.pause().write(Buffer.alloc(1e6));
+    await sleep(1_000);
+    await sim.call("flushed", () => socket.writableLength === 0);`;
+  const { text } = await search(echoes, "faults: {},", test, 12);
+  expect(text).toMatch(
+    /whole: (?:true ×\d+, false|false ×\d+, true) ×\d+ flushed: (?:true ×\d+, false|false ×\d+, true)/,
+  );
+});
+
+it("a partition cuts one direction or both", async () => {
+  const program = `net.createServer((socket) => setInterval(() => socket.write("a"), 50)).listen(80);`;
+  const test = `net.connect(80, "api").resume(); await sim.call("wait", () => sleep(500));`;
+  const { text } = await search(program, "faults: { partitions: 3 },", test, 20);
+  expect(text).toMatch(/(?=.*full partition \d)(?=.*one-way partition \d)/);
+});
+
 it("the waits of a test are exact, also while faults are on", async () => {
   const test = `await sim.call("begin", () => {});
     const startMs = performance.now();

@@ -29,10 +29,10 @@ it("restarts a program after a second, if restart says so", async () => {
 });
 
 it("starts hosts in order, 100 ms apart, each with its own arguments, environment and disk", async () => {
-  const program = `console.log(JSON.stringify([Date.now(), process.argv.slice(2), process.env.A, fs.existsSync("/data")]));
+  const program = `console.log(JSON.stringify([Date.now(), process.argv.slice(2), process.env, fs.existsSync("/data")]));
     fs.writeFileSync("/tmp/name", process.argv[2] ?? "none");`;
   const test = `const [[oneMs, ...one], [twoMs, ...two]] = ["one", "two"].map((host) => JSON.parse(sim.output(host)));
-    assert.deepEqual([one, two], [[["x", "y"], "1", true], [[], null, false]]);
+    assert.deepEqual([one, two], [[["x", "y"], { A: "1" }, true], [[], {}, false]]);
     assert.deepEqual([twoMs - oneMs, Date.now() - twoMs].map((ms) => Math.round(ms / 100)), [1, 11]);
     assert.deepEqual(["one", "two"].map((host) => sim.onDisk(host, () => fs.readFileSync("/tmp/name", "utf8"))), ["x", "none"]);
     assert(!fs.existsSync("/tmp/name"));`;
@@ -45,7 +45,7 @@ it("gives each host a name and an address, and a cluster its replicas and its fi
     const found = await Promise.all(["test", "API.", "store-0", "localhost"].map((name) => lookup(name)));
     assert.deepEqual(found.map(({ address }) => address), ["10.0.0.1", "10.0.0.2", "10.0.0.3", "127.0.0.1"]);
     await assert.rejects(lookup("unknown"), { code: "ENOTFOUND", syscall: "getaddrinfo", hostname: "unknown" });
-    assert(fs.existsSync("/root"));
+    assert.deepEqual([fs.existsSync("/root"), process.getuid()], [true, 0]);
     const { cluster, members } = sim.onDisk("api", () => JSON.parse(fs.readFileSync("/etc/quorate/store.json", "utf8")));
     assert.deepEqual([cluster, members], ["store", [{ id: 0, client: "store-0:7700" }]]);
     assert((await fetch("http://store-0:7700/kv/a", { method: "PUT", body: "1" })).ok);`;
@@ -57,6 +57,20 @@ it("has one crash, partition, reset, delay and pause by default", async () => {
   const { text } = await search("", "hosts: { api: { run } }", "");
   const [, untried] = /never injected: (.*?); faults without a budget/.exec(text)!;
   expect(untried).toBe("crash, full partition, reset, delay, pause");
+});
+
+it("keeps the last million characters of a program's output", async () => {
+  const program = 'process.stdout.write("a" + " ".repeat(999_998) + "z");';
+  const test = 'assert(sim.output("api") === " ".repeat(999_998) + "z\\n");';
+  expect(await search(program, "hosts: { api: { run } }, faults: {}", test)).toEqual(holds);
+});
+
+it("lets a reading of the clock take a microsecond, and a program block for 50 ms but no longer", async () => {
+  const blocking = (ms: number): string => `const before = process.hrtime.bigint();
+    assert.equal(process.hrtime.bigint() - before, 1_000n);
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ${ms});`;
+  expect(await search("", "hosts: {}, faults: {}", blocking(49.9))).toEqual(holds);
+  expect((await search("", "hosts: {}, faults: {}", blocking(50.1))).status).toBe(2);
 });
 
 it("signals, stops and starts a program, and keeps the changes of a start", async () => {
@@ -143,6 +157,17 @@ it.each([
   const { status, text } = await search(probe, probes(`${kind}: 1`), test, 200);
   expect([status, text]).toEqual([1, expect.stringContaining(`the test fails: noticed ${kind},`)]);
   expect(text).toMatch(story);
+});
+
+it("steps a clock both ways, by at most 10 seconds unless durationMsMax says otherwise", async () => {
+  const program = `const offsetMs = () => Date.now() - performance.now();
+    const firstMs = offsetMs(); setInterval(() => fs.writeFileSync("/tmp/step", String(offsetMs() - firstMs)), 100);`;
+  const test = `await sleep(300); await sim.healed(); await sleep(200);
+    const stepMs = Number(sim.onDisk("api", () => fs.readFileSync("/tmp/step", "utf8")));
+    assert(Math.abs(stepMs) <= 10_001);
+    if (Math.abs(stepMs) > 7_000) await sim.call("far", () => (stepMs > 0 ? "forwards" : "backwards"));`;
+  const { status, text } = await search(program, "hosts: { api: { run } }, faults: { clockSteps: 1 }", test, 150);
+  expect([status, text.match(/\w+wards/g)?.sort()]).toEqual([0, ["backwards", "forwards"]]);
 });
 
 it("damages only files below the folder of a host's disk", async () => {

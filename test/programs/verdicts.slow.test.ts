@@ -33,6 +33,13 @@ it("is violated by a call that never ends, and names its line", async () =>
     says(1, "get() does not end within 120 s (timeoutMs), at system.mjs:6"),
   ));
 
+it("gives a call the system's timeoutMs", async () => {
+  const waiting = (ms: number): string =>
+    `await sim.call("wait", () => new Promise((done) => setTimeout(done, ${ms})));`;
+  expect(await search(answers, waiting(2_900), "timeoutMs: 3_000, faults: {}", "", 1)).toEqual(holds);
+  expect(await search(answers, waiting(3_100), "timeoutMs: 3_000, faults: {}", "", 1)).toEqual(says(1, "within 3 s"));
+});
+
 it("waits for a call that the test has not awaited", async () =>
   expect(await search(server(""), 'sim.call("get", () => get());')).toEqual(says(1, "get() does not end")));
 
@@ -216,6 +223,15 @@ it("is undecided if a host fails at every start, but not if it fails once", asyn
   expect(await search(failing('!fs.existsSync("/tmp/seen")'), call, hosts)).toEqual(holds);
 });
 
+it.each(["manual: true", "mayThrow: true", 'restart: "never"'])(
+  "lets a host with %s fail at every start",
+  async (field) => {
+    const hosts = `faults: {}, hosts: { api: { run: "./api.mjs" }, other: { run: "./api.mjs", args: ["fails"], ${field} } }`;
+    const test = `${field.startsWith("manual") ? 'await sim.start("other");' : ""} ${call} await new Promise((done) => setTimeout(done, 5_000));`;
+    expect(await search(`${answers} if (process.argv[2]) process.exit(1);`, test, hosts, "", 1)).toEqual(holds);
+  },
+);
+
 it("names a read without an input, and decides nothing from the writes alone", async () => {
   const test = 'await sim.call("write", { kind: "write", value: 1 }, () => {}); await sim.call("read", () => 999);';
   const { status, text } = await search(answers, test, "faults: {}, linearizable: specifications.register(null)");
@@ -267,6 +283,13 @@ it("tells calls apart whose names have a digit", async () => {
   expect(await search(answers, test)).toEqual(says(2, "GET /v1/lost(), at system.mjs:6, succeeded in no run"));
 });
 
+it("doesn't tell calls apart by their words with a digit", async () => {
+  const test = `await sim.call("get k1", () => get()); await sim.call("get k2", () => fetch("http://api:81"));`;
+  expect(await search(answers, test, "faults: {}", "", 1)).toEqual(
+    says(0, 'get *: "yes" ×1, fetch failed: ECONNREFUSED ×1'),
+  );
+});
+
 it("is violated by a call that fails after healed, unless a retry succeeds", async () => {
   const test = `${call} await sim.healed(); await sim.call("get", () => fetch("http://api:81"));`;
   expect(await search(answers, test)).toEqual(says(1, "get(), at system.mjs:6, fails although all faults are over"));
@@ -307,6 +330,29 @@ it("is violated by a program that never starts again after a crash", async () =>
     says(1, "the host api exits with an error at every start (its last line is: locked), although all faults are over"),
   );
   expect(result.text).toMatch(/is killed.*\d+ rows of further failed starts/);
+});
+
+it("healed waits until a crashed program has run for 10 seconds", async () => {
+  const test = `${call} await sim.healed();
+    if (sim.faults().length > 0) await sim.call("uptime", async () => Math.floor(Number(await get())));`;
+  const program = server("response.end(String(process.uptime()));");
+  expect((await search(program, test, "faults: { crashes: 1 }")).text).toMatch(/uptime: 10 ×\d+ Not tried/);
+});
+
+it.each([
+  [120_000, 25, 0],
+  [120_000, 35, 1],
+  [200_000, 45, 0],
+])("with timeoutMs %i, healed lets a program fail for %i seconds: exit code %i", async (timeoutMs, seconds, status) => {
+  const program = `import { appendFileSync, statSync } from "node:fs";
+    appendFileSync("/tmp/starts", "x");
+    const { size } = statSync("/tmp/starts");
+    if (size > 1 && size <= ${seconds}) process.exit(1);
+    if (size === 1) process.on("SIGHUP", () => process.exit(1));
+    setInterval(() => {}, 1e6);`;
+  const test = `await new Promise((done) => setTimeout(done, 100)); await sim.call("fail", () => sim.signal("api", "SIGHUP"));
+    await sim.exited("api"); await sim.healed();`;
+  expect((await search(program, test, `timeoutMs: ${timeoutMs}, faults: {}`, "", 1)).status).toBe(status);
 });
 
 it("doesn't blame a handled rejection for an exit on a signal", async () => {
@@ -362,6 +408,19 @@ it.each([
   const program = `process.on("uncaughtException", () => ${shutdown}); ${server('response.end(); throw new Error("oops");')}`;
   expect(await search(program, call)).toEqual(says(1, "uncaught exception: oops"));
 });
+
+it.each([
+  [29, 1],
+  [31, 0],
+])(
+  "if a program exits with an error %i seconds after an exception that it has handled, the exit code is %i",
+  async (seconds, status) => {
+    const program = `process.on("uncaughtException", () => setTimeout(() => process.exit(1), ${seconds}_000));
+    ${server('response.end(); throw new Error("oops");')}`;
+    const test = `${call} await new Promise((done) => setTimeout(done, 60_000));`;
+    expect((await search(program, test, "faults: {}", 'restart: "never"', 1)).status).toBe(status);
+  },
+);
 
 it("lets concurrent calls of healed wait alike, and says that a later one has no faults before it", async () => {
   const test = `${call} await Promise.all([1, 2].map(() => sim.healed().then(() => get()))); await sim.healed();`;

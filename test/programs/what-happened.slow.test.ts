@@ -32,6 +32,7 @@ it("names the wrong port, and the status that every call gets", async () => {
   const { status, text } = await search(asking("http://back:8080/"), back, call + check);
   expect([status, text]).toEqual([0, expect.stringContaining("Ports that never accept a connection: back:8080")]);
   expect(text).toMatch(/Hosts that never accept a connection: back .*buy: status 503 ×\d/);
+  expect(text).toContain("fetch failed: ECONNRESET ×");
 });
 
 it("names a wrong path that no call sees", async () =>
@@ -103,8 +104,60 @@ it("shows the changes of names on a disk, and an uncaught exception of the test"
   );
 });
 
-it("names a program that exits", async () =>
-  expect(await search(api, "", call, "{}", 1)).toEqual(says(0, "Programs that exit by themselves: back (code 0)")));
+it("names a program that exits, unless the test has stopped it", async () => {
+  expect(await search(api, "", call, "{}", 1)).toEqual(says(0, "Programs that exit by themselves: back (code 0)"));
+  const stoppable = `${back} process.on("SIGTERM", () => process.exit(0));`;
+  const { status, text } = await search(api, stoppable, `${call} await sim.stop("back");`, "{}", 1);
+  expect([status, text]).toEqual([0, expect.not.stringContaining("exit by themselves")]);
+});
+
+it("says that a file checks nothing, but not beside a violation", async () => {
+  const remark = "The system's file has no assert, expect or throw";
+  expect(await search(api, back, call, "{}", 1)).toEqual(says(0, remark));
+  const { status, text } = await search(api, back, `${call} if (sim.draw(4) === 3) process.exitCode = 1;`, "{}");
+  expect([status, text]).toEqual([1, expect.stringContaining("buy: status 200 ×")]);
+  expect(text).not.toContain(remark);
+});
+
+it("counts a status of 400 as an error, and one of 399 as none", async () => {
+  const echoing = server("response.writeHead(Number(request.url.slice(2))).end();");
+  const test = 'for (const path of ["a399", "b400"]) await sim.call("get", () => fetch("http://api/" + path));';
+  expect(await search(echoing, back, test, "{}", 1)).toEqual(says(0, "error statuses: GET api/b400 → 400 The"));
+});
+
+it("doesn't count a host's connection to itself as one that it accepts", async () => {
+  const lonely = `${back} get("http://back/");`;
+  expect(await search(back, lonely, call, "{}", 1)).toEqual(says(0, "Hosts that never accept a connection: back "));
+});
+
+it("lists the assertions of a file with different tests only if none of them ran", async () => {
+  const searchWith = (check: string) => {
+    const system = `import assert from "node:assert";
+      import { system } from "quorate/programs";
+      export const other = system({ hosts: {}, faults: {}, test() { assert(1); } });
+      export default system({ hosts: {}, faults: {}, async test(sim) { await sim.call("it", () => 1);
+        ${check} } });`;
+    return searchFiles({ "system.mjs": system }, 1);
+  };
+  expect((await searchWith("if (sim.draw(1) === 1) assert(2);")).text).toContain(
+    "Assertions that never run: system.mjs:3, system.mjs:5",
+  );
+  for (const check of ["assert(2);", ""]) expect((await searchWith(check)).text).not.toContain("never run");
+});
+
+it("shows renames, links, removals and exclusive creations, and who opens a file during its write", async () => {
+  const publishing = `import fs from "node:fs";
+    ${server(`if (request.url === "/a") {
+        fs.closeSync(fs.openSync("/tmp/data.tmp", "wx")); fs.renameSync("/tmp/data.tmp", "/tmp/data");
+        fs.linkSync("/tmp/data", "/tmp/copy");
+      } else { fs.unlinkSync("/tmp/copy"); const file = fs.openSync("/tmp/new", "w"); fs.readFileSync("/tmp/new"); fs.writeSync(file, "ab"); fs.closeSync(file); }
+      response.end();`)}`;
+  const test = `await sim.call("a", () => fetch("http://api/a")); ${call} assert.fail();`;
+  const { text } = await search(publishing, back, test, "{}", 1);
+  expect(text.replace(/[│ ]+/g, " ")).toMatch(
+    /create data.tmp, .*rename data.tmp to data, link data to copy.*unlink copy, create new, open new \(0 bytes\) during a write of it, write new \(2 bytes\)/,
+  );
+});
 
 it("gives a refusal once", async () => {
   const { status, text } = await search(api, back, `${call} sim.output("apy");`, "{}", 1);
@@ -141,4 +194,9 @@ it("prints the stack of an exception, with its packages", async () => {
     1,
     expect.stringMatching(/at \S*parse \(prices\/index.js:1:\d+\) at \S*charge \(api.cjs:1:/),
   ]);
+});
+
+it("prints at most six frames of a stack", async () => {
+  const test = "const nest = (left) => (left > 0 ? nest(left - 1) : assert.fail()); nest(8);";
+  expect((await search(back, back, test, "{}", 1)).text.match(/at nest \(/g)).toHaveLength(6);
 });

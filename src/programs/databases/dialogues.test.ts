@@ -1,4 +1,7 @@
-import { expect, it } from "vitest";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, it, onTestFinished, vi } from "vitest";
 import type { Dialogue } from "../network/dialogue.ts";
 import { Random } from "../process/random.ts";
 import { keepAliveOf } from "./postgres.ts";
@@ -7,7 +10,7 @@ import { messageOf, postgresReader } from "./postgres-messages.ts";
 import { RedisDialogue } from "./redis-dialogue.ts";
 import { bytesOf, RedisReader } from "./redis-messages.ts";
 import { sqlText } from "./sql-text.ts";
-import { checkPlatform } from "./tools.ts";
+import { checkPlatform, findTool } from "./tools.ts";
 
 const told = (dialogue: Dialogue, side: 0 | 1, bytes: Buffer): string[] =>
   dialogue
@@ -54,6 +57,9 @@ it("reads the units of Postgres's keepalive settings", () =>
     intervalUs: 75e6,
     count: 2,
   }));
+
+it("probes an idle client of Postgres after Linux's default times", () =>
+  expect(keepAliveOf({})).toEqual({ idleUs: 7_200e6, intervalUs: 75e6, count: 9 }));
 
 it("pairs Redis's replies past the handshake and published messages", () => {
   const dialogue = new RedisDialogue("#1");
@@ -113,3 +119,23 @@ it.each(Object.entries(readers))("the reader for %s passes on damaged bytes unch
 it.each(["darwin", "win32"])("refuses database hosts on %s, with the remedy", (platform) =>
   expect(() => checkPlatform(platform)).toThrow("on Linux, in WSL 2 or in a container"),
 );
+
+it("looks for a server in QUORATE_DATABASE_PATH, which must exist, and then on the PATH", () => {
+  const folder = mkdtempSync(join(tmpdir(), "quorate-servers-"));
+  onTestFinished(() => {
+    vi.unstubAllEnvs();
+    rmSync(folder, { recursive: true });
+  });
+  for (const name of ["chosen", "usual"]) {
+    mkdirSync(join(folder, name));
+    writeFileSync(join(folder, name, "postgres"), "", { mode: 0o755 });
+  }
+  const foundWith = (chosen: string): string => {
+    vi.stubEnv("PATH", join(folder, "usual"));
+    vi.stubEnv("QUORATE_DATABASE_PATH", chosen);
+    return findTool(["postgres"], "postgresql");
+  };
+  expect(foundWith(join(folder, "chosen"))).toBe(join(folder, "chosen", "postgres"));
+  expect(foundWith("")).toBe(join(folder, "usual", "postgres"));
+  expect(() => foundWith(join(folder, "absent"))).toThrow("which does not exist");
+});

@@ -3,9 +3,9 @@ import type { Exit } from "../system.ts";
 import type { Supervisor } from "./supervisor.ts";
 
 /** The server's clock starts this long before that of any run, so `init` sees nearly the same time. */
-const leadUs = 10e6;
+const leadUs = 10_000_000;
 
-/** One start of a server outside of any run, to prepare its data. Time passes only while somebody waits for it. */
+/** One start of a server outside of any run, to prepare its data. Its time passes only in `waitUntil`. */
 export class OfflineServer {
   readonly #supervisor: Supervisor;
   #nowUs = 0;

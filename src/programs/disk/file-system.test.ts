@@ -1,9 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { Random } from "../process/random.ts";
+import { damage } from "./damage.ts";
 import { pageBytes } from "./file-contents.ts";
 import { FileSystem } from "./file-system.ts";
 import type { FileInode } from "./inode.ts";
-import { diskPages } from "./space.ts";
+import { diskPages, Space } from "./space.ts";
 
 /** A disk with the folders /a and /b, and a copy of a real folder with a file of two pages. */
 const newDisk = () => {
@@ -101,6 +102,20 @@ describe("a power loss", () => {
     expect(found).toEqual(["new", "old"]);
   });
 
+  it.each([
+    [29_000, true],
+    [30_001, false],
+  ])("after %i ms, may lose data and a name that were never synced: %s", (ageMs, mayLose) => {
+    const found = outcomes((disk) => {
+      const file = disk.create("file");
+      disk.write(file, Buffer.from("data"));
+      disk.clock.nowMs += ageMs;
+      return () => `${names(disk)()} ${textOf(file)}`;
+    });
+    expect(found.some((text) => !text.startsWith("file"))).toBe(mayLose);
+    expect(found.some((text) => !text.endsWith("data"))).toBe(mayLose);
+  });
+
   it("takes back the last few unsynced names, even of synced files", () => {
     const found = outcomes((disk) => {
       disk.create("1", disk.b);
@@ -137,7 +152,35 @@ describe("a power loss", () => {
   });
 });
 
+it("damage truncates a file, removes it or flips a bit, and half of the time hits the latest one on purpose", () => {
+  const texts = Array.from({ length: 300 }, (_, seed) => {
+    const { clock, files, create, write } = newDisk();
+    for (const name of "abcdefghij") {
+      clock.nowMs++;
+      write(create(name), Buffer.from("data"));
+    }
+    const text = damage(files, "/a", new Random(seed))!;
+    const file = files.find(/\/a\/\w/.exec(text)![0], true).inode as FileInode | undefined;
+    return {
+      text,
+      form: file === undefined ? "gone" : textOf(file) === "data" ? "whole" : file.contents.size < 4 ? "cut" : "flip",
+    };
+  });
+  expect(new Set(texts.map(({ form }) => form))).toEqual(new Set(["gone", "cut", "flip"]));
+  expect(texts.filter(({ text }) => text.includes("/a/j")).length / texts.length).toBeCloseTo(0.55, 1);
+});
+
 describe("space", () => {
+  it("overflows above a gibibyte", () => {
+    const overflowsAt = (bytes: number): boolean => {
+      const space = new Space();
+      const file = { links: 1, opens: 0, contents: { pages: 0 } };
+      space.account(file as FileInode, () => Object.assign(file.contents, { pages: bytes / pageBytes }));
+      return space.isOverflowing;
+    };
+    expect([2 ** 30, 2 ** 30 + pageBytes].map(overflowsAt)).toEqual([false, true]);
+  });
+
   it("runs out in the middle of a write, but not for pages that a file has already", () => {
     const { files, create, write } = newDisk();
     const file = create("file");

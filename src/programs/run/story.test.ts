@@ -6,10 +6,10 @@ import type { BoxEngine } from "../../tools/simulator/engine/black-box.ts";
 import { Conversation } from "../network/conversation.ts";
 import { storyOf } from "./story.ts";
 
-/** A write of the client or the server, which arrives unless a loss follows, or something else that happens. */
+/** A write of the client or the server, which arrives unless a loss follows, a wait in milliseconds, or something else that happens. */
 type Step =
   | readonly [side: 0 | 1, data: string, arrivingBytes?: number | undefined, splitAt?: number]
-  | "wait"
+  | number
   | `${0 | 1} closes`
   | `> ${string}`;
 
@@ -22,7 +22,7 @@ const rowsOf = (...steps: readonly Step[]): readonly string[] => {
   const conversation = new Conversation({ tell } as BoxEngine, 0, 1);
   const counts = [0, 0];
   for (const step of steps) {
-    if (step === "wait") at += 100;
+    if (typeof step === "number") at += step;
     else if (typeof step !== "string") {
       const [side, data, arrivingBytes = data.length, splitAt] = step;
       conversation.wrote(side, Buffer.from(data, "latin1"));
@@ -56,7 +56,7 @@ it("gives a complete exchange one row, however it is written", () =>
   ).toEqual(['POST /x {"a":1} → 200 "ok"']));
 
 it("shows each later piece of a stream, and the close that cuts it", () =>
-  expect(rowsOf(get, [1, `${chunked}2\r\n7\n\r\n`], "wait", [1, "2\r\n7\n\r\n"], "1 closes", "0 closes")).toEqual([
+  expect(rowsOf(get, [1, `${chunked}2\r\n7\n\r\n`], 100, [1, "2\r\n7\n\r\n"], "1 closes", "0 closes")).toEqual([
     'GET /x → 200 "7\\n"',
     'unfinished: more of GET /x "7\\n"',
     "closes the connection before the end of GET /x → 200",
@@ -68,7 +68,7 @@ it.each<readonly [string, readonly Step[], string]>([
   ["a body that ends with its connection", [[1, "HTTP/1.1 200 OK\r\n\r\nabc"], "1 closes"], 'GET /x → 200 "abc"'],
   ["a reply without a body", [[1, "HTTP/1.1 304 Not Modified\r\nContent-Length: 9\r\n\r\n"]], "GET /x → 304"],
   ["a binary body", [[1, `${sized(3)}\x1f\x8b\x08`]], "GET /x → 200 (3 bytes)"],
-  ["a late end", [[1, chunked], "wait", [1, "0\r\n\r\n"]], "end of GET /x"],
+  ["a late end", [[1, chunked], 100, [1, "0\r\n\r\n"]], "end of GET /x"],
   ["a partial loss", [[1, `${sized(3)}abc`, 39]], 'lost, connection reset after 39 of 41 bytes: GET /x → 200 "abc"'],
   ["a split body", [[1, `${sized(3)}abc`, undefined, 40]], '↳ [split after "ab"]'],
   ["no split in the headers", [[1, `${sized(3)}abc`, undefined, 9]], 'GET /x → 200 "abc"'],
@@ -77,8 +77,22 @@ it.each<readonly [string, readonly Step[], string]>([
   ["a server that gives up", ["1 closes"], "closes the connection without a reply to GET /x"],
 ])("shows %s", (_, steps, last) => expect(rowsOf(get, ...steps).at(-1)).toBe(last));
 
-it("gives a late reply its own row", () =>
-  expect(rowsOf(get, "wait", "wait", [1, sized(0)])).toEqual(["GET /x", "GET /x → 200"]));
+it("gives a reply its own row after more than 100 ms", () => {
+  expect(rowsOf(get, 100, [1, sized(0)])).toEqual(["GET /x → 200"]);
+  expect(rowsOf(get, 101, [1, sized(0)])).toEqual(["GET /x", "GET /x → 200"]);
+});
+
+it("gives pieces one row if they arrive within 10 ms, unless the receiver acts between them", () => {
+  const rowsWith = (between: Step) => rowsOf([0, "PUT /x HTTP/1.1\r\nContent-Length: 2\r\n\r\na"], between, [0, "b"]);
+  expect(rowsWith(10)).toEqual(['PUT /x "a" "b"']);
+  expect(rowsWith(11)).toEqual(['PUT /x "a"', 'end of PUT /x "b"']);
+  expect(rowsWith("> got a")).toEqual(['PUT /x "a"', "↳ > got a", 'end of PUT /x "b"']);
+});
+
+it("shows only the headers that tell two requests apart", () =>
+  expect(rowsOf([0, "GET /x HTTP/1.1\r\nLast-Event-ID: 7\r\nCookie: c\r\nIdempotency-Key: k\r\n\r\n"])).toEqual([
+    "GET /x [last-event-id: 7] [idempotency-key: k]",
+  ]));
 
 it("tells pipelined requests apart, and shows a range", () =>
   expect(rowsOf([0, "GET /a HTTP/1.1\r\n\r\nGET /b HTTP/1.1\r\nRange: bytes=5-\r\n\r\n"]).slice(-2)).toEqual([

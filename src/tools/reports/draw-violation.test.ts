@@ -109,15 +109,18 @@ describe("the counterexample of an invariant without hints", () => {
   });
 
   it("shows what a row changed in the views if the processes have many variables", () => {
-    const counters = Object.fromEntries(Array.from({ length: 30 }, (_, at) => [`counter${at}`, 0]));
-    const busy = { ...notebook, init: () => ({ note: null, heard: 0, ...counters }) };
+    // The notebook itself has two fields and a record.
+    const withVariables = (count: number): typeof notebook => {
+      const counters = Object.fromEntries(Array.from({ length: count - 3 }, (_, at) => [`counter${at}`, 0]));
+      return { ...notebook, init: () => ({ note: null, heard: 0, ...counters }) };
+    };
     const views: Scenario["views"] = ({ names, record }) => {
       const rows = names.map((name, node) => ({ name, cells: [{ text: `${record(node, "", "writes") ?? 0}` }] }));
       return [{ kind: "table", title: "Notes", columns: ["notes taken"], rows }];
     };
     const changesIn = (module: typeof notebook) => drawn(scenarioOf(undefined, { views }, module)).match(/(?<= ↳ ).*/g);
-    expect(changesIn(busy)).toContain("notes taken: 0 → 1");
-    expect(changesIn(notebook)!.join()).toContain("disk.writes = 1");
+    expect(changesIn(withVariables(22))).toContain("notes taken: 0 → 1");
+    expect(changesIn(withVariables(20))!.join()).toContain("disk.writes = 1");
   });
 
   it.each([40, 60, 80])("fits %i columns of ASCII", (width) => {
@@ -233,8 +236,9 @@ describe("a process that gives up after some retries", () => {
     );
   });
 
-  it("shows each of a few retries", () => {
+  it("shows each of a few retries, and folds more", () => {
     expect(drawnAfter(7).match(/timeout retry/g)).toHaveLength(7);
+    expect(drawnAfter(9)).toContain("repeated: 6 × timeout retry");
   });
 });
 
@@ -266,6 +270,15 @@ describe("a run with more steps than rows", () => {
     const calls = [..."abcdefghijklmnopqrst"].map((name) => varied.add("call", 0, { name, data: [] }));
     const run = { trace: varied.trace(), slice: new Set(calls), clause: "it is wrong", events: calls.slice(-1) };
     expect(drawViolation(run, drawing, 10)).toMatch(/10 steps not shown[\s\S]*Not shown: 10 events for lack of room/);
+  });
+
+  it("has room for 60 steps by default", () => {
+    const varied = new TraceBuilder(["ann"]);
+    const letters = [..."abcdefgh"];
+    const names = letters.flatMap((one) => letters.map((other) => one + other));
+    const calls = names.map((name) => varied.add("call", 0, { name, data: [] }));
+    const run = { trace: varied.trace(), slice: new Set(calls), clause: "it is wrong", events: calls.slice(-1) };
+    expect(drawViolation(run, drawing).match(/» .*request/g)).toHaveLength(60);
   });
 
   it("quotes a value of the verdict that its row has cut", () => {

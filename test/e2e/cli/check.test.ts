@@ -58,6 +58,48 @@ describe("quorate check", () => {
     });
   });
 
+  it("names an initial value with which the history holds, and still exits with 1", async () => {
+    const zero = file("zero.jsonl", event(0, "invoke", "read", null, 0), event(0, "ok", "read", 0, 1));
+    const { status, stdout } = await quorateHere(["check", zero, "--json"]);
+    expect([status, JSON.parse(stdout).holdsWithInitial]).toEqual([1, "0"]);
+  });
+
+  it("orders one file by its lines, unless --order time is given or it is a concatenation of logs", async () => {
+    const write = [event(0, "invoke", "write", 1, 0), event(0, "ok", "write", 1, 1)];
+    const late = file("late.jsonl", event(1, "invoke", "read", null, 2), event(1, "ok", "read", 1, 3), ...write);
+    expect(await quorateHere(["check", late])).toMatchObject({
+      status: 0,
+      stdout: expect.stringContaining("follow one another"),
+    });
+    expect((await quorateHere(["check", late, "--order", "lines"])).status).toBe(1);
+    const reads = [event(1, "invoke", "read", null, 4), event(1, "ok", "read", 1, 5)];
+    const mixed = file("mixed.jsonl", readFileSync(late, "utf8"), ...reads);
+    expect((await quorateHere(["check", mixed])).status).toBe(1);
+    expect((await quorateHere(["check", mixed, "--order", "time"])).status).toBe(0);
+  });
+
+  it("takes each of a field's other names that the manual lists", async () => {
+    const page = readFileSync("docs/verify/histories.md", "utf8");
+    const namesOf = (field: string): readonly string[] =>
+      new RegExp(`^\\| \`${field}\` \\| (.*?) \\|`, "m").exec(page)![1]!.match(/(?<=`)\w+(?=`)/g)!;
+    const text = inversion.join("\n");
+    const variants = [
+      ...["process", "f"].flatMap((field) => namesOf(field).map((name) => text.replaceAll(`"${field}"`, `"${name}"`))),
+      ...namesOf("value").map((name) => {
+        const type = { input: "invoke", args: "invoke", output: "ok", result: "ok" }[name] ?? "";
+        return text.replace(new RegExp(`(${type}","f":"\\w+",)"value"`, "g"), `$1"${name}"`);
+      }),
+    ];
+    for (const variant of variants) {
+      const { stdout } = await quorateHere(["check", file("renamed.jsonl", variant), "--json"]);
+      expect(JSON.parse(stdout), variant).toMatchObject({
+        verdict: "violated",
+        unreadFields: [],
+        culprit: { misfit: 2 },
+      });
+    }
+  });
+
   it("counts the calls of each function, and lists errors and unread fields, as text and as JSON", async () => {
     const rows = ["0,1,a,1,,eu,1,2", "0,1,a,2,timeout,eu,3,4", "1,0,a,,key not found,eu,5,6"];
     const table = file("lost.csv", "client,op,key,value,error,region,start,end", ...rows);

@@ -116,6 +116,8 @@ it("stops once at each breakpoint in a program's files, while virtual time stand
   const { args, clause, urlOf } = await violationOf(programs);
   const { session, finished } = await attach(args);
   for (const [file, source] of imported) await session.breakAt(urlOf(file), urlOf(source), 5);
+  await session.breakAt(urlOf("app.mjs"), urlOf("app.mjs"), imported.length + 1);
+  expect(await session.evaluate((await session.run())!, "typeof $import1$.step")).toBe("function");
   const seen = [];
   for (let pause = await session.run(); pause !== undefined; pause = await session.run()) {
     seen.push(await session.evaluate(pause, "where"));
@@ -149,6 +151,9 @@ it("ends at Ctrl-C while it is paused", async () => {
   await finished;
   expect(child.signalCode).toBe("SIGINT");
 });
+
+it("waits on port 9229 by default", async () =>
+  expect((await quorateHere(["replay", "--help"])).stdout).toMatch(/--inspect \[PORT\][^-]*\(preset:\s+"9229"\)/));
 
 it("refuses a port that is in use", async () => {
   const server = createServer().listen(0, "127.0.0.1");

@@ -1,7 +1,9 @@
 import { spawnSync } from "node:child_process";
+import { once } from "node:events";
 import { cpSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
+import { fileURLToPath, pathToFileURL } from "node:url";
+import { assertHolds } from "quorate/testing";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { parseReplay, replayString } from "../../../src/tools/simulator/index.ts";
 import { type Finished, isOneSentence, quorate, quorateHere, scratchFolder, startQuorate } from "./command.ts";
@@ -81,6 +83,23 @@ describe("a protocol file outside the repository", () => {
     const { status, stdout } = await run(save(source("return")));
     expect(stdout).toMatch(/\? .*PING\): undecided, no case in 20 random runs/);
     expect(status).toBe(2);
+  });
+
+  it("run, explore and assertHolds say what happened, and that a property may be unable to fail", async () => {
+    const text = source("").replace('event.args[0] !== "hello"', "false");
+    const path = save(text.replace("request: {", "timer: { retry() {} }, request: {"));
+    const lines = /PING may be unable to fail.*Never ran: timer.retry of ping/s;
+    const random = await run(path);
+    expect(random).toMatchObject({ status: 0, stdout: expect.stringMatching(lines) });
+    expect(random.stdout).toMatch(/Requests only at p1.\s+Handled: .*Indicated: pong ×/s);
+    const explored = await quorateHere(["explore", path]);
+    expect(explored).toMatchObject({ status: 0, stdout: expect.stringMatching(lines) });
+    expect(explored.stdout).not.toContain("Handled");
+    const warned = once(process, "warning");
+    await assertHolds(pathToFileURL(path), { runs: 20 });
+    expect(await warned).toMatchObject([
+      { code: "QUORATE_REMARK", message: expect.stringContaining("unable to fail") },
+    ]);
   });
 
   it("the matrix says that a property was never checked", async () => {

@@ -1,5 +1,7 @@
 import { expect, it } from "vitest";
-import { call, checked, type Lines, timedOut } from "../test-support/recorded-lines.ts";
+import { readHistory } from "../formats/recorded-history.ts";
+import { call, checked, type Lines, textOf, timedOut } from "../test-support/recorded-lines.ts";
+import { checkRecordedTransactions } from "./check-transactions.ts";
 import { startText } from "./recorded-verdict.ts";
 
 const culpritOf = (...check: Parameters<typeof checked>) => checked(...check).culprit!;
@@ -33,6 +35,28 @@ it.each([
   const text = startText(culpritOf([adds(count + 1), call(1, "read", null, count + 3)], { consistency }));
   expect(text).toMatch(new RegExp(`^Initially: ${count + 1}, after ${count + 1} earlier operations: …; `));
   expect(text).toContain(`leaves ${count}; add(1) (line ${2 * count + 1}) leaves ${count + 1}.`);
+  expect(text!.match(/leaves/g)).toHaveLength(4);
+});
+
+it("gives up to 10,000 characters of the first state", () => {
+  const lengthOf = (initial: string) => culpritOf([call(0, "read", null, "b")], { initial }).before![0]!.length;
+  expect(lengthOf("a".repeat(9_000))).toBe(9_002);
+  expect(lengthOf("a".repeat(20_000))).toBeLessThanOrEqual(10_000);
+});
+
+it("says so if the search for the transactions that imply an anomaly gives up", () => {
+  const writers = [txn(0, ["append", "x", 1], ["append", "y", 1]), txn(1, ["append", "x", 2], ["append", "y", 2])];
+  const history = readHistory(textOf([writers, txn(2, ["r", "x", [1, 2]], ["r", "y", [2, 1]])]));
+  // The time runs out at each possible moment in turn.
+  const culprits = Array.from({ length: 30 }, (_, looksMax) => {
+    let looks = 0;
+    return (
+      checkRecordedTransactions(history, "list-append", "read-committed", { expired: () => looks++ > looksMax })
+        .culprit ?? []
+    );
+  }).flat();
+  const outcomes = culprits.map(({ operations, sentence }) => `${operations.length} ${sentence.includes("not shown")}`);
+  expect(new Set(outcomes)).toEqual(new Set(["2 true", "3 false"]));
 });
 
 it("shows a bank's lost transfer between the two reads that differ by it", () => {

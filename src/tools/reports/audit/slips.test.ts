@@ -1,9 +1,11 @@
 import { describe, expect, it } from "vitest";
+import { perfectLink } from "../../../course/textbook/links/perfect-link.ts";
+import { stubbornLink } from "../../../course/textbook/links/stubborn-link.ts";
 import { network, stack } from "../../../model/index.ts";
 import { at, invariant } from "../../checkers/index.ts";
 import { ownViewing, ownProperty as property } from "../../checkers/properties/own-property.ts";
 import { explore } from "../../explorer/index.ts";
-import { prepare, scenario } from "../../simulator/index.ts";
+import { prepare, runCampaign, scenario } from "../../simulator/index.ts";
 import { searchAndReport } from "../campaign-report.ts";
 import { decideCell } from "../cell.ts";
 import { mergeRuns } from "../shards/merge-runs.ts";
@@ -153,6 +155,27 @@ describe("the first ten lines reveal", () => {
       { properties: [onElection((_, { from, args }) => void (from + args[1] + args[0].view))] },
       "holds",
       "P reads event.from, event.args[1], event.args[0].view, which",
+    ],
+    [
+      "a field of an event in the wrong case",
+      { properties: [onElection((_, event) => void event.Node)] },
+      "unknown",
+      "it reads event.Node, which doesn't exist: write node",
+    ],
+    [
+      "a property that returns a text",
+      { properties: [onElection(() => "two leaders")] },
+      "holds",
+      "The function on of P returned a text",
+    ],
+    [
+      "a broadcast that is never made",
+      {
+        module: election({ timer: { retry: (_s: Any, io: Any) => io.links.broadcast({ kind: "beat" }) } }),
+        properties: [atMostOne(() => false)],
+      },
+      "holds",
+      "Never received: beat.",
     ],
     [
       "a filter without a return",
@@ -317,6 +340,52 @@ it("a right property gets no line beside what was handled", () => {
       never: { changed: [], received: [], ran: [], reached: [] },
       handled: { "request.start": 20 },
     },
+  });
+});
+
+describe("what happened", () => {
+  const setup = {
+    module: election({ timer: { retry: (_s: Any, io: Any) => io.links.send(0, { kind: "again" }) ?? io.up.lost() } }),
+    properties: [atMostOne((s) => s.votes.size > 0)],
+    goals: [{ id: "king", text: "king", reached: () => false }],
+    faults: { crashes: 0, partitions: 0 },
+  };
+
+  it("is counted in the text, which names no callers if all processes get requests", () => {
+    const text = textOf(reportOf(setup)).replace(/\s+/g, " ");
+    expect(text).toContain("Handled: ask ×40, request.start ×20, vote ×20. Indicated: elected ×20; never lost.");
+    expect(text).not.toContain("Requests only");
+  });
+
+  it("is whole in JSON", () =>
+    expect(reportJson(reportOf(setup))).toHaveProperty("occurrences", {
+      doubts: [expect.stringContaining("I may be unable to fail")],
+      never: {
+        changed: ["votes (read by I)"],
+        received: ["again"],
+        ran: ["timer.retry of election"],
+        reached: ["king"],
+      },
+      requested: { a: 10, b: 10 },
+      handled: { ask: 40, "request.start": 20, vote: 20 },
+      indicated: { elected: 20, lost: 0 },
+    }));
+
+  it("has only the top module's inputs", () => {
+    const links = stack(perfectLink(), { stubborn: stack(stubbornLink(), { fairLoss: network() }) });
+    const process = { stack: stack(election(), { links }) };
+    const { occurrences }: Any = reportJson(reportOf({ ...setup, process }));
+    expect(Object.keys(occurrences.handled).sort()).toEqual(["ask", "request.start", "vote"]);
+  });
+
+  it("takes 20 sampled runs at most", () => {
+    let runs = 0;
+    const ready = prepared({ ...setup, properties: [onElection(() => undefined, { init: () => ({ run: runs++ }) })] });
+    const findings = runCampaign(ready, { runs: 1 });
+    runs = 0;
+    audited(findings, ready, { runs: 100 });
+    // Each sampled run has the property and its stand-in.
+    expect(runs).toBe(2 * 20);
   });
 });
 

@@ -19,6 +19,14 @@ it("keeps a late error beside any number of values, and counts every call", () =
   ]);
 });
 
+it.each([
+  ["status", 8, "other statuses"],
+  ["error", 16, "other errors"],
+] as const)("keeps the first outcomes of the kind %s: %i", (kind, kept, text) => {
+  const [tally] = joinSummaries(Array.from({ length: 20 }, (_, at) => called("get", kind, `${at}`))).calls;
+  expect(tally!.outcomes.slice(kept)).toEqual([{ kind, text, count: 20 - kept }]);
+});
+
 it("keeps eight names, and counts the others together", () => {
   const { calls } = joinSummaries([..."abcdefghijk"].map((name) => called(name, "status", "status 200")));
   expect(calls.slice(8)).toEqual([

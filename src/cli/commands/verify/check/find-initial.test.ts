@@ -36,6 +36,8 @@ it.each<[string, Lines, string | undefined, unknown?]>([
   ["a register that is read before the write", [read(3), call(0, "write", 3)], undefined],
   ["a list that is read before the append", [txn(["r", "x", [1]], ["append", "x", 1])], undefined],
   ["a queue that delivers before the enqueue", [read(2, "dequeue"), call(0, "enqueue", 2)], undefined],
+  ["a set that is read before the addition", [read([2]), call(0, "add", 2)], undefined],
+  ["a lock", [call(0, "release", null, true)], undefined],
   ["a stale read", [...fromZero, read(0)], undefined],
   [
     "a read of an aborted write",
