@@ -3,6 +3,7 @@ import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
 import { scenarios } from "../../src/course/lab/index.ts";
 import { firstDifference, type RunHash, traceOf } from "../../src/tools/simulator/index.ts";
+import { releasedLines } from "../released/release.ts";
 
 const script = fileURLToPath(new URL("./print-hashes.mjs", import.meta.url));
 const hashesOf = (node: string, ...args: readonly string[]): readonly RunHash[] =>
@@ -18,6 +19,15 @@ describe("the same seed gives the same hash", () => {
     expect(new Set(here.map(({ scenario }) => scenario)).size).toBe(scenarios.length);
     // A few scenarios make no random choice and have the same hash for every seed.
     expect(new Set(here.map(({ hash }) => hash)).size).toBeGreaterThan(0.8 * here.length);
+  });
+
+  it("a seed gives the hash that it gave in release 0.5.0", () => {
+    const released = releasedLines("0.5.0", "run-hashes.txt");
+    const lineOf = (id: string): string => {
+      const runs = here.filter(({ scenario }) => scenario === id);
+      return [id, ...runs.map(({ hash }) => hash.toString(16).padStart(8, "0"))].join(" ");
+    };
+    expect(released.map((line) => lineOf(line.split(" ")[0]!))).toEqual(released);
   });
 
   it("a seed gives the same hash in two processes that run the scenarios in opposite orders", () => {

@@ -7,6 +7,7 @@ import { releasedFile } from "./release.ts";
 it.each([
   ["0.3.0", "its game", "crash.lesson.ts", ["sender-crashes"]],
   ["0.4.0", "its playgrounds", "payments.lesson.ts", ["payments", "plain-payments", "traitors", "promises"]],
+  ["0.5.0", "its tasks", "tasks.lesson.ts", ["tasks"]],
 ] as const)("a lecturer's file of lessons for %s still runs, with %s", (release, _name, file, ids) => {
   const folder = scratchFolder();
   onTestFinished(() => rmSync(folder, { recursive: true }));

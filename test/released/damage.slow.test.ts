@@ -17,6 +17,7 @@ it.each([
   ["a cut log", "0.3.0", cutLog],
   ["a flipped bit in its log", "0.3.0", flipBit],
   ["a cut log", "0.4.0", cutLog],
+  ["a flipped bit in its log", "0.5.0", flipBit],
 ] as const)("an upgraded replica with %s is repaired by replicas of %s", async (_name, release, damage) => {
   await using cluster = await MixedCluster.of(release, "key-value");
   await Promise.all([cluster.start(0, "current"), cluster.start(1, "released"), cluster.start(2, "released")]);

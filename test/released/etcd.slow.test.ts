@@ -57,6 +57,7 @@ it("beside a leader of 0.4.0, a removal that would stop the cluster is still ref
 it.each([
   ["0.3.0", "with a warning that it has no users", true],
   ["0.4.0", "without that warning", false],
+  ["0.5.0", "without that warning", false],
 ] as const)("a copy of etcd that %s has made continues just above its revision, %s", async (release, _name, warns) => {
   await using released = await MixedCluster.of(release, "key-value");
   await using source = await LocalReplicas.start({ replicas: 1, etcd: "plain" });

@@ -1,8 +1,10 @@
-import { cpSync, readFileSync, rmSync } from "node:fs";
+import { cpSync, rmSync, symlinkSync } from "node:fs";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { type Finished, quorate, quorateHere, scratchFolder } from "../e2e/cli/command.ts";
 import { missingFields } from "./json-fields.ts";
-import { type Release, releasedFile, releases, unpack } from "./release.ts";
+import { type Release, releasedFile, releasedJson, releases, unpack } from "./release.ts";
 
 /** What a command of a release has printed. */
 interface Output {
@@ -13,7 +15,15 @@ interface Output {
 }
 
 /** The archive that contains a file which a command names. */
-const archives: { readonly [file: string]: string } = { "./replica-0": "key-value", "./store.snapshot": "snapshot" };
+const archives: { readonly [file: string]: string } = {
+  "replica-0": "key-value",
+  "store.snapshot": "snapshot",
+  "counter.jsonl": "history",
+  class: "class",
+  orders: "setup",
+};
+
+const packages = fileURLToPath(new URL("../../node_modules", import.meta.url));
 
 /** A command that names a file runs in a copy of the release's folder, since it may write there. */
 const run = async (release: Release, args: readonly string[]): Promise<Finished> => {
@@ -21,12 +31,13 @@ const run = async (release: Release, args: readonly string[]): Promise<Finished>
   const cwd = scratchFolder();
   onTestFinished(() => rmSync(cwd, { recursive: true }));
   cpSync(releasedFile(release, ""), cwd, { recursive: true });
-  for (const archive of args.flatMap((word) => archives[word] ?? [])) unpack(release, archive, cwd);
+  symlinkSync(packages, join(cwd, "node_modules"));
+  for (const archive of args.flatMap((word) => archives[word.split("/")[1] ?? ""] ?? [])) unpack(release, archive, cwd);
   return quorate(args, { cwd });
 };
 
 describe.each(releases)("the exit codes, JSON fields and results of %s stay", (release) => {
-  const outputs = Object.entries<Output>(JSON.parse(readFileSync(releasedFile(release, "json-fields.json"), "utf8")));
+  const outputs = Object.entries<Output>(releasedJson(release, "json-fields.json"));
   for (const [command, { status, values = {}, fields }] of outputs)
     it(command.replace(/q1:\S+/, "STRING"), async () => {
       const finished = await run(release, command.split(" "));

@@ -1,10 +1,12 @@
 import { describe, expect, it } from "vitest";
 import { placeOf } from "../../src/course/lab/syllabus/lesson-links.ts";
 import { lessons } from "../../src/course/lab/syllabus/lessons.ts";
+import { showLesson } from "../../src/course/lab/syllabus/show-lesson.ts";
 import { type LessonAddress, parseAddress } from "../../src/studio/page/address.ts";
 import type { Lesson } from "../../src/tools/lesson-engine/index.ts";
 import { stepIdsOf } from "../../src/tools/lesson-engine/step-ids.ts";
 import * as lectures from "./0.4.0/payments.lesson.ts";
+import { lesson as withTasks } from "./0.5.0/tasks.lesson.ts";
 import { outcomeOf, solutionOf } from "./playground-outcome.ts";
 import { releasedLines, releasesFrom } from "./release.ts";
 
@@ -42,9 +44,10 @@ const ownLessons = Object.values(lectures) as readonly Lesson[];
 const ownLinks = releasedLines("0.4.0", "payments-links.txt");
 
 describe.each([
-  ["the course", lessons, releasedLines("0.4.0", "playground-links.txt")],
-  ["a lecturer", ownLessons, ownLinks],
-] as const)("playground links of 0.4.0 to the lessons of %s", (_name, known, lines) => {
+  ["0.4.0", "the course", lessons, releasedLines("0.4.0", "playground-links.txt")],
+  ["0.4.0", "a lecturer", ownLessons, ownLinks],
+  ["0.5.0", "the course", lessons, releasedLines("0.5.0", "playground-links.txt")],
+] as const)("playground links of %s to the lessons of %s", (_release, _name, known, lines) => {
   it.each([...new Set(lines.map((line) => addressIn(line).id))])("the links to %s lead to the same runs", (id) => {
     const lessonOf = (line: string) => known.find((one) => one.id === placeOf(id, "play", addressIn(line).moves).id)!;
     const released = lines.filter((line) => addressIn(line).id === id);
@@ -61,4 +64,11 @@ it("the deeds of a lecturer's solutions make the moves that they made in 0.4.0",
   );
   // A link to free play names no goal.
   expect(solutions).toEqual(ownLinks.map(linkIn).filter((link) => !link.includes("?~")));
+});
+
+it("a lecturer's lesson for 0.5.0 keeps its tasks, places and goal", () => {
+  const shown = JSON.stringify(showLesson(withTasks, () => ""));
+  for (const part of ["Tell the others.", "p1 would never have sent it anyway.", '"area":"Home"', '"goal":"disagree"'])
+    expect(shown).toContain(part);
+  expect(outcomeOf(withTasks, solutionOf(withTasks, "disagree"))).toMatch(/^reached/);
 });

@@ -8,7 +8,7 @@ import type { NodeId } from "../../src/model/index.ts";
 import { type ConnectOptions, KeyValueClient } from "../../src/service/client/index.ts";
 import { type CertificateFiles, issueCertificates } from "../../src/service/host/index.ts";
 import { ServeProcess } from "../support/serve-process.ts";
-import { changeFile, localizeCluster, type Release, type StoredCluster, unpack } from "./release.ts";
+import { changeFile, localizeCluster, type Release, releasesFrom, type StoredCluster, unpack } from "./release.ts";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
 
@@ -18,6 +18,7 @@ const storedFeatures: Readonly<Record<Release, readonly string[]>> = {
   "0.2.0": ["coordination"],
   "0.3.0": ["coordination", "epochs", "checkpoints"],
   "0.4.0": ["coordination", "epochs", "checkpoints", "client urls", "hash costs", "space reports"],
+  "0.5.0": ["coordination", "epochs", "checkpoints", "client urls", "hash costs", "space reports"],
 };
 
 /** Which code a replica runs. */
@@ -62,7 +63,8 @@ export class MixedCluster implements AsyncDisposable {
 
   /** Opens a client. The released client has the same type, because released exports are kept. */
   async client(build: Build, login: Pick<ConnectOptions, "user" | "password"> = {}): Promise<KeyValueClient> {
-    const released = pathToFileURL(join(this.#folder, "build", "dist", "client.js")).href;
+    const file = releasesFrom("0.5.0").includes(this.#release) ? "entries/client.js" : "client.js";
+    const released = pathToFileURL(join(this.#folder, "build", "dist", file)).href;
     const entry = build === "current" ? { KeyValueClient } : await import(/* @vite-ignore */ released);
     return entry.KeyValueClient.open({ cluster: this.cluster.clusterFile, timeoutMs: 120_000, ...login });
   }

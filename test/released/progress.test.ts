@@ -1,29 +1,30 @@
-import { readFileSync } from "node:fs";
-import { expect, it } from "vitest";
+import { describe, expect, it } from "vitest";
 import { lessons } from "../../src/course/lab/syllabus/lessons.ts";
 import { ProgressStore } from "../../src/studio/course/progress-store.ts";
+import { storageOf } from "../../src/studio/course/test-support/storage.ts";
+import { SavedWork } from "../../src/studio/exercise/workspace/saved-work.ts";
 import { stepIdsOf } from "../../src/tools/lesson-engine/step-ids.ts";
-import { releasedFile, releasedLines } from "./release.ts";
+import { type Release, releasedJson, releasedLines } from "./release.ts";
 
-const progressIn = (items: Map<string, string>) =>
-  new ProgressStore(() => ({
-    length: items.size,
-    key: (at) => [...items.keys()][at] ?? null,
-    getItem: (key) => items.get(key) ?? null,
-    setItem: (key, value) => void items.set(key, value),
-    removeItem: (key) => void items.delete(key),
-  }));
+const itemsOf = (release: Release) => new Map(Object.entries<string>(releasedJson(release, "local-storage.json")));
+const progressIn = (items: Map<string, string>) => new ProgressStore(() => storageOf(items));
 
-it("a right answer of 0.4.0 is still right, unless its question is new", () => {
-  const right = releasedLines("0.4.0", "right-answers.txt").map((line) => line.split(/[/ ]/));
-  const stored = lessons.map(({ id }) => {
+/** Today's progress of a student who has answered every question of a release correctly. */
+const afterRightAnswers = (release: Release): ProgressStore => {
+  const right = releasedLines(release, "right-answers.txt").map((line) => line.split(/[/ ]/));
+  const items = itemsOf(release);
+  for (const { id } of lessons) {
     const answers = Object.fromEntries(
       right.flatMap(([of, step, option]) => (of === id ? [[step, Number(option)]] : [])),
     );
-    return [`quorate.progress.lesson.${id}`, JSON.stringify({ isFinished: true, answers, goals: [] })] as const;
-  });
-  const progress = progressIn(new Map(stored));
-  const verdicts = lessons.flatMap((lesson) =>
+    items.set(`quorate.progress.lesson.${id}`, JSON.stringify({ isFinished: true, answers, goals: [] }));
+  }
+  return progressIn(items);
+};
+
+/** Whether each stored answer is right today. */
+const verdictsOn = (progress: ProgressStore): readonly boolean[] =>
+  lessons.flatMap((lesson) =>
     lesson.runs
       .flatMap(({ steps }) => steps)
       .flatMap(({ question }, at) => {
@@ -31,17 +32,44 @@ it("a right answer of 0.4.0 is still right, unless its question is new", () => {
         return question === undefined || option === undefined ? [] : question.options[option]?.isRight === true;
       }),
   );
-  expect(new Set(verdicts)).toEqual(new Set([true]));
+
+it("a right answer of 0.4.0 is still right, unless its question is new", () => {
+  const progress = afterRightAnswers("0.4.0");
+  expect(new Set(verdictsOn(progress))).toEqual(new Set([true]));
   expect(Object.keys(progress.of("why-distribute").answers)).not.toContain("2");
 });
 
+it("every right answer of 0.5.0 is still right", () => {
+  expect(verdictsOn(afterRightAnswers("0.5.0"))).toEqual(releasedLines("0.5.0", "right-answers.txt").map(() => true));
+});
+
 it("the progress that 0.4.0 has stored keeps its steps, answers and goals", () => {
-  const stored = JSON.parse(readFileSync(releasedFile("0.4.0", "local-storage.json"), "utf8"));
-  const progress = progressIn(new Map(Object.entries<string>(stored)));
+  const progress = progressIn(itemsOf("0.4.0"));
   expect([progress.latest, progress.notice.value]).toEqual(["paxos", ""]);
   expect(["two-generals", "quorums", "paxos"].map((id) => progress.of(id))).toMatchObject([
     { isFinished: true, answers: { 3: 1, 5: 1, "useless-messenger": 1 } },
     { isFinished: false, step: "play", goals: ["stale-read"] },
     { isFinished: false, step: "5", answers: { 4: 1 } },
   ]);
+});
+
+describe("what the page of 0.5.0 has stored", () => {
+  it("keeps its steps, answers and goals", () => {
+    const progress = progressIn(itemsOf("0.5.0"));
+    expect([progress.latest, progress.notice.value]).toEqual(["raft-safety", ""]);
+    expect(["why-distribute", "two-generals", "quorums", "raft-safety"].map((id) => progress.of(id))).toEqual([
+      { isFinished: false, step: "2", answers: { 2: 1 }, goals: [] },
+      { isFinished: true, step: "play", answers: { 5: 1 }, goals: [] },
+      { isFinished: false, step: "play", answers: {}, goals: ["overlap"] },
+      { isFinished: false, step: "committed", answers: { committed: 0 }, goals: [] },
+    ]);
+  });
+
+  it("keeps the student's files", () => {
+    const { files } = new SavedWork(() => storageOf(itemsOf("0.5.0")));
+    expect(Object.fromEntries(files.value)).toEqual({
+      "key.ts": expect.stringMatching(/^\/\/ Schlüssel\nexport const keyOf/),
+      "reliable-broadcast.ts": expect.stringContaining('import { keyOf } from "./key.ts";'),
+    });
+  });
 });

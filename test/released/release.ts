@@ -6,7 +6,7 @@ import { freePorts } from "../../src/service/server/local-cluster/free-ports.ts"
 import { readLocalCluster } from "../../src/service/server/local-cluster/local-cluster.ts";
 
 /** The releases that this build must stay compatible with. */
-export const releases = ["0.1.0", "0.2.0", "0.3.0", "0.4.0"] as const;
+export const releases = ["0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0"] as const;
 
 export type Release = (typeof releases)[number];
 
@@ -20,6 +20,10 @@ export const releasedFile = (release: Release, name: string): string =>
 /** The lines of a text file of a release. */
 export const releasedLines = (release: Release, name: string): readonly string[] =>
   readFileSync(releasedFile(release, name), "utf8").trim().split("\n");
+
+/** The content of a JSON file of a release. */
+export const releasedJson = <Content>(release: Release, name: string): Content =>
+  JSON.parse(readFileSync(releasedFile(release, name), "utf8"));
 
 /** Unpacks an archive of a release into a new folder. */
 export const unpack = (release: Release, archive: string, folder: string): string => {

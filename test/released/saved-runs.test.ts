@@ -1,21 +1,30 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { scenarios } from "../../src/course/lab/index.ts";
+import { findScenario } from "../../src/course/lab/index.ts";
 import { codeVersion } from "../../src/tools/package/code-version.ts";
 import { parseReplay, runSaved } from "../../src/tools/simulator/index.ts";
 import { readTrace } from "../../src/tools/trace/index.ts";
 import { quorateHere } from "../e2e/cli/command.ts";
-import { releasedFile, releases, releasesFrom } from "./release.ts";
+import { releasedFile, releases } from "./release.ts";
 
-it.each([["0.2.0", "steps 1"] as const, ...releasesFrom("0.2.0").map((release) => [release, "steps 2"] as const)])(
-  "a run that %s has saved as %s violates its property again",
-  (release, format) => {
-    // The formats differ in the names of numbered processes only, and this scenario has none.
-    const steps = readFileSync(releasedFile(release, "steps.json"), "utf8").replace("steps 2", format);
-    const lamport = scenarios.find(({ id }) => id === "clocks/lamport")!;
-    expect(runSaved(lamport, steps)).toMatchObject([{ property: "LC1-converse" }]);
-  },
-);
+it.each([
+  ["0.2.0", "steps 1", "clocks/lamport", "LC1-converse"],
+  ["0.2.0", "steps 2", "clocks/lamport", "LC1-converse"],
+  ["0.3.0", "steps 2", "clocks/lamport", "LC1-converse"],
+  ["0.4.0", "steps 2", "clocks/lamport", "LC1-converse"],
+  ["0.5.0", "steps 2", "links/perfect", "PL2"],
+] as const)("a run that %s has saved as %s violates its property again", (release, format, id, property) => {
+  // The formats differ in the names of numbered processes only, and clocks/lamport has none.
+  const steps = readFileSync(releasedFile(release, "steps.json"), "utf8").replace("steps 2", format);
+  expect(runSaved(findScenario(id)!, steps)).toMatchObject([{ property }]);
+});
+
+it("a trace of programs that 0.5.0 has written shows its statements and its violation", async () => {
+  const file = releasedFile("0.5.0", "orders.trace");
+  const { status, stdout } = await quorateHere(["export", file, "--to", "text", "--all"]);
+  expect(status).toBe(0);
+  for (const words of ["INSERT INTO orders", "LRANGE jobs", "a job is lost"]) expect(stdout).toContain(words);
+});
 
 describe.each(releases)("output of %s", (release) => {
   it("a trace file of an earlier release opens and is drawn", async () => {

@@ -3,6 +3,8 @@ import { readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { type KeyValueClient, ServiceConnection } from "../../src/service/client/index.ts";
+import { nodeFiles } from "../../src/service/host/index.ts";
+import { findSuperblock } from "../../src/service/host/repair/found-superblock.ts";
 import { readReplicaConfiguration } from "../../src/service/server/index.ts";
 import { configureEtcd } from "../../src/service/server/local-cluster/local-etcd.ts";
 import { addressText } from "../../src/service/wire/index.ts";
@@ -93,6 +95,7 @@ describe("data stored by 0.2.0", () => {
 describe.each([
   { release: "0.3.0", leases: [5_502_828_910_268_752, 5_502_828_910_268_753], snapshotIndex: 518 },
   { release: "0.4.0", leases: [5_724_846_256_941_505, 5_724_846_256_941_506], snapshotIndex: 511 },
+  { release: "0.5.0", leases: [5_918_330_874_948_829, 5_918_330_874_948_830], snapshotIndex: 194 },
 ] as const)("data stored by $release", ({ release, leases, snapshotIndex }) => {
   const expectStore = async (kv: KeyValueClient): Promise<void> => {
     expect(text((await kv.get("large"))?.value)).toBe("0123456789".repeat(20_000));
@@ -189,6 +192,17 @@ describe("the superblock and the reserve of 0.4.0", () => {
   });
 });
 
+it("the seal of a killed replica of 0.5.0 is trusted on its machine, but not in a copy from another boot", async () => {
+  await using cluster = await MixedCluster.of("0.5.0", "key-value");
+  const directory = join(cluster.cluster.directory, "replica-0");
+  expect(await findSuperblock(nodeFiles, directory)).toMatchObject({ isExact: false, damaged: [] });
+  await Promise.all([0, 1].map((id) => cluster.start(id, "released")));
+  await using kv = await cluster.client("released");
+  await kv.put("sealed", "");
+  await cluster.stop(0, "SIGKILL");
+  expect(await findSuperblock(nodeFiles, directory)).toMatchObject({ isExact: process.platform === "linux" });
+});
+
 it.each([
   ["0.2.0", "key-value", 2_483_000_621_433_002],
   ["0.2.0", "pbft", 3_472_545_665_643_354],
@@ -196,6 +210,8 @@ it.each([
   ["0.3.0", "pbft", 0x0fa8492306c067],
   ["0.4.0", "key-value", 7_679_478_377_749_771],
   ["0.4.0", "pbft", 7_410_848_379_345_924],
+  ["0.5.0", "key-value", 2_863_679_737_763_459],
+  ["0.5.0", "pbft", 7_410_848_379_345_924],
 ] as const)("the log of %s with %s replays to the hash that the release had", async (release, data, hash) => {
   await using cluster = await MixedCluster.of(release, data);
   await cluster.startAll("current");
