@@ -35,7 +35,7 @@ export const releases = {
     refuses: "test/released/saved-runs.test.ts: is refused if the code has changed",
   },
   "releases: run hashes": {
-    sources: ["src/tools/simulator/run/run-hashes.ts"],
+    sources: ["src/tools/simulator/engine/run-hashes.ts"],
     works: "test/determinism/determinism.slow.test.ts: the hash that it gave in release",
     refuses: "test/determinism/determinism.slow.test.ts: reports the first event",
   },

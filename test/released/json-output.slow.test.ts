@@ -4,7 +4,7 @@ import { fileURLToPath } from "node:url";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { type Finished, quorate, quorateHere, scratchFolder } from "../e2e/cli/command.ts";
 import { missingFields } from "./json-fields.ts";
-import { type Release, releasedFile, releasedJson, releases, unpack } from "./release.ts";
+import { type Release, releasedFile, releasedJson, releasesWith, unpack } from "./release.ts";
 
 /** What a command of a release has printed. */
 interface Output {
@@ -36,7 +36,7 @@ const run = async (release: Release, args: readonly string[]): Promise<Finished>
   return quorate(args, { cwd });
 };
 
-describe.each(releases)("the exit codes, JSON fields and results of %s stay", (release) => {
+describe.each(releasesWith("json-fields.json"))("the exit codes, JSON fields and results of %s stay", (release) => {
   const outputs = Object.entries<Output>(releasedJson(release, "json-fields.json"));
   for (const [command, { status, values = {}, fields }] of outputs)
     it(command.replace(/q1:\S+/, "STRING"), async () => {

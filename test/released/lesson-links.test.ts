@@ -8,7 +8,7 @@ import { stepIdsOf } from "../../src/tools/lesson-engine/step-ids.ts";
 import * as lectures from "./0.4.0/payments.lesson.ts";
 import { lesson as withTasks } from "./0.5.0/tasks.lesson.ts";
 import { outcomeOf, solutionOf } from "./playground-outcome.ts";
-import { releasedLines, releasesFrom } from "./release.ts";
+import { releasedLines, releasesWith } from "./release.ts";
 
 const linkIn = (line: string): string => line.split(" ")[0]!;
 const addressIn = (line: string): LessonAddress => parseAddress(linkIn(line)) as LessonAddress;
@@ -28,7 +28,7 @@ const stepAt = (link: string): string => {
 const withTodaysScenario = (line: string): string =>
   line.startsWith("#lesson/linearizability/9 ") ? line.replace("abd-one-writer", "majority-voting") : line;
 
-it.each(releasesFrom("0.3.0"))(
+it.each(releasesWith("lesson-steps.txt"))(
   "the link to each step of %s opens a step with the same part, scenario and bug",
   (release) => {
     const steps = releasedLines(release, "lesson-steps.txt");

@@ -6,7 +6,7 @@ import { fileURLToPath } from "node:url";
 import type { Command } from "commander";
 import { afterAll, describe, expect, it } from "vitest";
 import { programFor } from "../../dist/cli/command-line.js";
-import { releasedFile, releasedLines, releases } from "./release.ts";
+import { releasedJson, releasedLines, releasesWith } from "./release.ts";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
 const folder = mkdtempSync(join(tmpdir(), "quorate-names-"));
@@ -16,8 +16,8 @@ interface Exports {
   readonly values: readonly string[];
   readonly types: readonly string[];
 }
-const entries: readonly [entry: string, exports: Exports][] = releases.flatMap((release) =>
-  Object.entries<Exports>(JSON.parse(readFileSync(releasedFile(release, "exports.json"), "utf8"))),
+const entries: readonly [entry: string, exports: Exports][] = releasesWith("exports.json").flatMap((release) =>
+  Object.entries<Exports>(releasedJson(release, "exports.json")),
 );
 
 const program = await programFor(["completion"], () => undefined);
@@ -77,8 +77,8 @@ describe("the replacement that a deprecation notice names exists", () => {
   });
 });
 
-it.each(releases)("every command of %s has every option that it had", (release) => {
-  const options = releasedLines(release, "options.txt");
+it("every released command has every option that it had", () => {
+  const options = releasesWith("options.txt").flatMap((release) => releasedLines(release, "options.txt"));
   expect(options.length).toBeGreaterThan(100);
   const missing = options.filter((line) => {
     const words = line.split(" ");

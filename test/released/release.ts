@@ -1,5 +1,5 @@
 import { execFileSync } from "node:child_process";
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { freePorts } from "../../src/service/server/local-cluster/free-ports.ts";
@@ -16,6 +16,10 @@ export const releasesFrom = (first: Release): readonly Release[] => releases.sli
 /** The path of a file that was archived from a release. */
 export const releasedFile = (release: Release, name: string): string =>
   fileURLToPath(new URL(`${release}/${name}`, import.meta.url));
+
+/** The releases that have a list. The latest has all of it, and an earlier one only the entries that later ones lack. */
+export const releasesWith = (list: string): readonly Release[] =>
+  releases.filter((release) => release === releases.at(-1) || existsSync(releasedFile(release, list)));
 
 /** The lines of a text file of a release. */
 export const releasedLines = (release: Release, name: string): readonly string[] =>

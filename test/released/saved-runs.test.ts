@@ -10,8 +10,6 @@ import { releasedFile, releases } from "./release.ts";
 it.each([
   ["0.2.0", "steps 1", "clocks/lamport", "LC1-converse"],
   ["0.2.0", "steps 2", "clocks/lamport", "LC1-converse"],
-  ["0.3.0", "steps 2", "clocks/lamport", "LC1-converse"],
-  ["0.4.0", "steps 2", "clocks/lamport", "LC1-converse"],
   ["0.5.0", "steps 2", "links/perfect", "PL2"],
 ] as const)("a run that %s has saved as %s violates its property again", (release, format, id, property) => {
   // The formats differ in the names of numbered processes only, and clocks/lamport has none.

@@ -12,7 +12,7 @@ import { quorateHere } from "../e2e/cli/command.ts";
 import { reportsAtOneIndex } from "../e2e/processes/replica-processes.ts";
 import { fieldsIn, missingFields } from "./json-fields.ts";
 import { MixedCluster } from "./mixed-cluster.ts";
-import { releasedFile, releasedLines, unpack } from "./release.ts";
+import { releasedFile, releasedLines, releasesWith, unpack } from "./release.ts";
 
 const text = (bytes: Uint8Array | undefined) => bytes && Buffer.from(bytes).toString();
 
@@ -149,19 +149,19 @@ describe.each([
     await cluster.startAll("current");
     await expectUsers(cluster);
   });
+});
 
-  it("every metric is still served, with its type", async () => {
-    await using cluster = await MixedCluster.of(release, "key-value");
-    await cluster.addTls();
-    await configureEtcd(cluster.cluster, "plain");
-    await cluster.startAll("current");
-    const released = releasedLines(release, "metrics.txt");
-    const missing = async (): Promise<readonly string[]> => {
-      const served = await metricsOf(cluster);
-      return released.filter((line) => !served.includes(`# TYPE ${line}\n`));
-    };
-    await expect.poll(missing).toEqual([]);
-  });
+it("every metric is still served, with its type", async () => {
+  await using cluster = await MixedCluster.of("0.5.0", "key-value");
+  await cluster.addTls();
+  await configureEtcd(cluster.cluster, "plain");
+  await cluster.startAll("current");
+  const released = releasesWith("metrics.txt").flatMap((release) => releasedLines(release, "metrics.txt"));
+  const missing = async (): Promise<readonly string[]> => {
+    const served = await metricsOf(cluster);
+    return released.filter((line) => !served.includes(`# TYPE ${line}\n`));
+  };
+  await expect.poll(missing).toEqual([]);
 });
 
 describe("the superblock and the reserve of 0.4.0", () => {
