@@ -38,6 +38,15 @@ it("lists the exercises as JSON", async () => {
   });
 });
 
+it("exits with 1 for a folder without a hand-in, with 2 for an undecided one, and has the defaults of the manual", async () => {
+  const empty = join(writeHandIn(join(folder, "empty"), "notes.txt", ""), "..");
+  const archive = writeHandIn(folder, "raft.zip", "PK");
+  const statusOf = async (...files: string[]) => (await quorateHere(["exercise", "check", ...files])).status;
+  expect([await statusOf(empty), await statusOf(archive), await statusOf(archive, empty)]).toEqual([1, 2, 1]);
+  const help = (await quorateHere(["exercise", "check", "--help"])).stdout.replace(/\s+/g, " ");
+  expect(help).toMatch(/--seed <N>[^(]*\(default: 1\).*--seconds <N>[^(]*\(default: 600\)/);
+});
+
 it("grades a file in UTF-16 with any extension", async () => {
   const path = join(folder, "ann.TXT");
   writeFileSync(path, Buffer.from(`\ufeff${vectorClocksExercise.starter}`, "utf16le"));
@@ -110,12 +119,19 @@ it("grades a folder for each student on unseen runs, and writes a page for each"
   writeHandIn(join(cwd, "cy"), "notes.txt", "I ran out of time.");
   writeHandIn(join(cwd, "dee"), "old.ts", marked);
   writeHandIn(join(cwd, "dee"), "new.ts", solution);
+  writeHandIn(join(cwd, "pages"), "bob.html", "<script>of an earlier call</script>");
   const options = ["--test", "basic", "--seed", "2", "--feedback", "pages", "--json"];
   const report = JSON.parse(quorate(["exercise", "check", "*", ...options], { cwd }).stdout);
   expect(report).toMatchObject({
     seed: 2,
     handIns: [
-      { file: "ann", result: "passed", score: 20, feedback: join("pages", "ann.html") },
+      {
+        file: "ann",
+        source: join("ann", "src", "clocks.ts"),
+        result: "passed",
+        score: 20,
+        feedback: join("pages", "ann.html"),
+      },
       { file: "bob", result: "failed", score: 0 },
       { file: "cy", result: "failed", stages: { 0: { summary: expect.stringContaining("no file in this folder") } } },
       { file: "dee", result: "undecided", stages: { 0: { summary: expect.stringContaining("(new.ts, old.ts)") } } },
@@ -146,6 +162,27 @@ it("replays a hand-in for a teacher's exercise, and never runs one as an ordinar
   ]);
   expect(run("replay", handIns[0].tests[0].replay, "mine.ts").status).toBe(1);
   expect(run("run", "other.ts")).toMatchObject({ status: 64, stderr: expect.stringContaining("lacks the line") });
+});
+
+it("draws three violated properties on a feedback page, with all changes of the student's variables", () => {
+  const cwd = join(folder, "properties");
+  const own = `import { defineExercise, findExercise, property } from "quorate";
+    const usual = findExercise("vector-clocks");
+    const on = (_s, { kind, event }, report) => kind === "indication" && report.violated("it indicates", event);
+    const test = (name) => {
+      const properties = [property({ id: name, kind: "safety", text: "P.", init: () => ({}), on })];
+      return { ...usual.tests[0], name, runs: 1, setup: (setup) => ({ ...setup, properties }) };
+    };
+    export default defineExercise({ ...usual, tests: ["a", "b", "c", "d"].map(test) });`;
+  const names = Array.from({ length: 30 }, (_, at) => `variable${at}`);
+  const changes = names.map((name) => `s.${name} = "${name}";`).join(" ");
+  writeHandIn(cwd, "own.ts", own);
+  writeHandIn(cwd, "ann.ts", vectorClocksExercise.starter.replaceAll("io.up.stamped(", `${changes} io.up.stamped(`));
+  quorate(["exercise", "check", "ann.ts", "--exercise", "own.ts", "--feedback", "pages"], { cwd });
+  const [, ...failures] = readFileSync(join(cwd, "pages", "ann.html"), "utf8").split("<h2");
+  expect(failures.map((text) => text.includes("<pre>"))).toEqual([true, true, true, false]);
+  const [steps] = failures[0]!.split("State at the end");
+  for (const name of names) expect(steps).toMatch(new RegExp(`${name}\\b`));
 });
 
 it("passes a solution but no idle hand-in, if the first test can't check a property", () => {

@@ -1,12 +1,14 @@
+import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { handInScenario } from "../../src/course/lab/exercises/hand-in.ts";
+import { handInScenario, selectedTest } from "../../src/course/lab/exercises/hand-in.ts";
 import { exercises } from "../../src/course/lab/exercises/index.ts";
 import { checkSetups, idleHandIn } from "../../src/course/lab/exercises/own-exercise.ts";
 import { lessons } from "../../src/course/lab/syllabus/lessons.ts";
 import { vectorClocksExercise } from "../../src/course/textbook/clocks/logical/exercise/exercise.ts";
-import { pointsOf } from "../../src/course/textbook/exercise.setup.ts";
+import { type ExerciseTest, needsOf, pointsOf } from "../../src/course/textbook/exercise.setup.ts";
 import { defineExercise } from "../../src/course/textbook/exercise-definition.setup.ts";
 import { seeded } from "../../src/model/index.ts";
+import { clockStepMsMaxDefault } from "../../src/tools/simulator/faults/fault-plan.ts";
 import { prepare, type Setup } from "../../src/tools/simulator/index.ts";
 import { drawFrom } from "../../src/tools/simulator/scenario/workload.ts";
 import { drawsOf, settingsOf } from "../support/described-setup.ts";
@@ -83,7 +85,85 @@ describe.each(exercises)("$name", (exercise) => {
   });
 });
 
+it("the manual lists every exercise in its order, with its system model", () => {
+  const manual = readFileSync("docs/learn/exercises.md", "utf8");
+  const rows = [...manual.split("\n## ")[0]!.matchAll(/^\| `(.*?)` \| .* \| (.*) \|$/gm)];
+  const stated = rows.map(([, name, words]) => [
+    name,
+    ...["lossy", "restarts", "bounded"].map((one) => words!.includes(one)),
+  ]);
+  const actual = exercises.map(({ name, model: { network, nodes, timing } }) => [
+    name,
+    network === "fair-loss",
+    nodes === "crash-recovery",
+    timing === "eventually-synchronous",
+  ]);
+  expect(stated).toEqual(actual);
+});
+
+it("only the two services may import the lab's Raft", () => {
+  const supplied = exercises.flatMap(({ name, mayImport = {} }) =>
+    Object.keys(mayImport).map((one) => `${name} ${one}`),
+  );
+  expect(supplied).toEqual(["key-value quorate/lab-raft", "sharded-store quorate/lab-raft"]);
+});
+
 const [basic] = vectorClocksExercise.tests;
+
+it("a test needs the first one, unless it names others", () => {
+  const { needs: _, ...plain } = basic!;
+  const tests = [plain, { ...plain }, { ...plain, needs: [] }, { ...plain, needs: ["other"] }];
+  expect(tests.map((test) => needsOf({ tests }, test))).toEqual([[], ["basic"], [], ["other"]]);
+});
+
+it("a stage stands for its most general test, and a run has the stage of faults", () => {
+  const raft = exercises.find(({ name }) => name === "raft")!;
+  const { parameters } = prepare(handInScenario(raft, idleHandIn(raft)));
+  const chosen = [parameters, { stage: "no-faults" }, { stage: "budget" }, { ...parameters, test: "figure-8" }];
+  expect(chosen.map((set) => selectedTest(raft, set).name)).toEqual(["all-faults", "concurrent", "budget", "figure-8"]);
+});
+
+describe("a teacher's test", () => {
+  const plan = [{ kind: "crash", node: 0, at: 5 }] as const;
+  const preparedWith = (fields: Partial<ExerciseTest>) => {
+    const test: ExerciseTest = {
+      ...basic!,
+      stage: "faults",
+      setup: (usual) => ({ ...usual, plan, swarm: () => ({}) }),
+      ...fields,
+    };
+    const exercise = {
+      ...vectorClocksExercise,
+      model: { ...vectorClocksExercise.model, network: "fair-loss" },
+      tests: [test],
+    } as const;
+    return prepare(handInScenario(exercise, idleHandIn(exercise)), { test: test.name });
+  };
+
+  it("has only the kinds of fault that it names, without the plan, the swarm and traitors", () => {
+    const faultsOf = (fields: Partial<ExerciseTest>): readonly string[] => {
+      const { setup, dials } = preparedWith(fields);
+      const { crashes, partitions, traitors } = setup.faults ?? {};
+      const { loss, duplication } = dials;
+      const all = { crashes, partitions, traitors, loss, duplication, plan: setup.plan?.length, swarm: setup.swarm };
+      return Object.entries(all).flatMap(([name, value]) => (value === 0 || (name === "swarm" && !value) ? [] : name));
+    };
+    expect(faultsOf({ faults: ["loss"] })).toEqual(["loss", "duplication"]);
+    expect(faultsOf({ faults: ["partitions", "crashes"] })).toEqual(["crashes", "partitions"]);
+    expect(faultsOf({ stage: "no-faults" })).toEqual([]);
+    expect(faultsOf({})).toEqual(expect.arrayContaining(["crashes", "loss", "plan", "swarm"]));
+  });
+
+  it("skews the wall clocks only if it asks for that", () => {
+    const clocksOf = (skewsClocks: boolean) => {
+      const { setup, dials } = preparedWith({ faults: ["loss"], skewsClocks });
+      return [dials.clockOffsetMsMax, setup.faults!.clockSteps, setup.faults!.clockStepMsMax ?? clockStepMsMaxDefault];
+    };
+    expect(clocksOf(true)).toEqual([200, 1, 2_000]);
+    expect(clocksOf(false).slice(0, 2)).toEqual([0, undefined]);
+  });
+});
+
 const second = (change: object): object => ({ tests: [basic, { ...basic, name: "next", ...change }] });
 const withFaults = (faults: readonly string[], change: object): object =>
   second({ stage: "faults", faults, setup: (usual: object) => ({ ...usual, ...change }) });
@@ -102,6 +182,20 @@ it.each([
   [second({ needs: ["next"] }), 'it needs "next", but no earlier test has that name'],
   [second({ faults: ["crashes"] }), 'faults has no effect in the stage "no-faults"'],
   [second({ stage: "faults", faults: ["loss"] }), "a reliable network loses no messages"],
+  [second({ skewsClocks: true }), 'skewsClocks has no effect in the stage "no-faults"'],
+  [second({ points: 1.5 }), "points must be a whole number"],
+  [second({ setup: (usual: Setup) => ({ ...usual, processes: usual.processes.slice(1) }) }), "but the setup creates"],
+  [
+    {
+      tests: [
+        { ...basic, stage: "faults" },
+        { ...basic, name: "next" },
+      ],
+    },
+    "list the tests in the order of their stages",
+  ],
+  [{ tests: [{ ...basic, stage: "budget", runs: undefined, messagesMax: 9 }] }, "the first test must be of the stage"],
+  [{ roles: ["server"] }, 'roles lists "server"'],
   [second({ stage: "processes" }), "points must be 0"],
   [second({ stage: "budget", runs: undefined }), "needs messagesMax"],
   [second({ stage: "exhaustive", runs: undefined }), "in bounds, crashesMax must be"],

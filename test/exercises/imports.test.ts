@@ -12,6 +12,7 @@ import { idleHandIn } from "../../src/course/lab/exercises/own-exercise.ts";
 import { withoutVariables } from "../../src/course/lab/exercises/without-variables.ts";
 import { defineExercise } from "../../src/course/textbook/exercise-definition.setup.ts";
 import { blueprintOf } from "../../src/model/index.ts";
+import { scenarioOfHandIn } from "../../src/studio/engine/exercises.ts";
 import { hashOfProgram } from "../../src/tools/user-files/build-bundle.ts";
 import { scratchFolder } from "../e2e/cli/command.ts";
 import { writeFiles, writeHandIn } from "./cases.ts";
@@ -78,6 +79,17 @@ it.each([
   await expect(load(write(from(specifier), others))).rejects.toThrow(message);
 });
 
+it("compiles 32 files, a link within the folder, and an import of types, which is not a part", async () => {
+  const { "31.ts": _, ...others } = chain;
+  expect((await load(write(from("./0"), { ...others, "30.ts": aStack }))).parts.files.size).toBe(32);
+  const path = write(`import type { T } from "./types.ts"; ${from("./link/a.ts")}`, {
+    "lib/a.ts": aStack,
+    "types.ts": "",
+  });
+  symlinkSync(join(path, "../lib"), join(path, "../link"), "junction");
+  expect([...(await load(path)).parts.files.keys()]).toEqual(["main.ts", "link/a.ts"]);
+});
+
 it("refuses a link to a folder whose name begins like its own", async () => {
   const path = write(from("./link/a.ts"));
   const other = `${join(path, "..")}-other`;
@@ -133,6 +145,16 @@ it("keeps a hand-in from using a supplied stack that its grade would not mention
   await expect(load(hidden, supplying)).rejects.toThrow('it imports "course/layer", but');
 });
 
+it("keeps a hand-in from doing that in the studio, too", async () => {
+  const { code } = await handInBundle(
+    write('export const protocol = require(["quorate", "lab-raft"].join("/")).protocol;'),
+    raft,
+  );
+  const handIn = await import(`data:text/javascript,${encodeURIComponent(code)}`);
+  const exercise = { ...raft, mayImport: { "quorate/lab-raft": { protocol: layer } } };
+  expect(() => scenarioOfHandIn("raft", { ...handIn, exercise })).toThrow('it imports "quorate/lab-raft", but');
+});
+
 it.each([{ quorate: { layer } }, { "./layer.ts": { layer } }, { layer: { cell: [] } }])(
   "refuses the mayImport %#",
   (mayImport) => {
@@ -154,6 +176,18 @@ it("takes a folder's hand-in for the given exercise, or else the one that no oth
   expect(await chosenIn({ ...files, "a.ts": `${stating("raft")} let x = ;` })).toBe("paxos");
   const commented = `${stating("paxos")}\n// ${from("./a.ts")}`;
   expect(await chosenIn({ ...files, "b.ts": commented })).toMatch(/has 2 hand-ins .* add --exercise NAME/);
+});
+
+it("takes no copy of the teacher's file for a hand-in, and leaves a folder with only an archive undecided", async () => {
+  expect(await chosenIn({ "a.ts": stating("raft"), "own.ts": `defineExercise(\n${stating("raft")}` })).toBe("raft");
+  const zipped = writeHandIn(join(top, "zipped"), "raft.zip", "PK");
+  const refusal = { outcome: "unknown", summary: expect.stringContaining("raft.zip is an archive: unpack it") };
+  expect(await findHandIn(join(zipped, ".."), raft)).toMatchObject({ refusal });
+});
+
+it("fails a file of more than 1 MB", async () => {
+  const refusal = { outcome: "violated", summary: expect.stringContaining("larger than 1 MB") };
+  expect(await findHandIn(write(padding + padding), raft)).toMatchObject({ refusal });
 });
 
 it("does not take equal hand-ins for copies if they import different files", async () => {

@@ -10,9 +10,11 @@ import { exercises, findExercise } from "../../src/course/lab/exercises/index.ts
 import { evaluateHandIn, suppliedSpecifiers, toolNames } from "../../src/course/lab/exercises/toolkit.ts";
 import { withoutVariables } from "../../src/course/lab/exercises/without-variables.ts";
 import { declaredExercise, type Exercise } from "../../src/course/textbook/exercise.setup.ts";
+import { handInVenue } from "../../src/studio/exercise/sandbox/hand-in-playground.ts";
 import type { Compiled, Files } from "../../src/studio/exercise/workspace/assignment.ts";
 import { compile } from "../../src/studio/exercise/workspace/worker/compile.ts";
 import { LanguageService } from "../../src/studio/exercise/workspace/worker/language-service.ts";
+import { playClip } from "../../src/tools/lesson-engine/playground/play-clip.ts";
 import { prepare, runOnce } from "../../src/tools/simulator/index.ts";
 import { withEsbuild } from "../../src/tools/user-files/esbuild-service.ts";
 import { scratchFolder } from "../e2e/cli/command.ts";
@@ -192,6 +194,25 @@ describe("the page's compiler", () => {
   });
 });
 
+describe("the playground of a hand-in", () => {
+  const { exercise, files } = solutionOf("raft/figure-2.ts");
+
+  it("has the requests of the first test, and a table of the student's variables and records", async () => {
+    const evaluate = evaluatorOf(exercise, await inPage(exercise, files));
+    const protocol = withoutVariables(() => stackOf(evaluate(), "protocol"));
+    const venue = handInVenue(exercise, handInScenario(exercise, { protocol }));
+    const { beats } = playClip(venue, { goal: undefined, values: {}, seed: 1, actions: [] }, 0, true);
+    const { lanes, views } = beats[0]!;
+    expect(venue.lesson.parameters).toEqual({ test: "basic" });
+    const offers = lanes[0]!.offers.filter(({ whyNot }) => whyNot === "").map(({ text }) => text);
+    expect(offers).toEqual(expect.arrayContaining([expect.stringMatching(/^p0: execute\(/), "Crash"]));
+    const rows = views.flatMap((view) => (view.kind === "table" ? view.rows : []));
+    expect(rows.find(({ name }) => name === "disk.term")!.cells.map(({ text }) => text)).toEqual(["0", "0", "0"]);
+    expect(rows.map(({ name }) => name)).toContain("role");
+    expect(rows.map(({ name }) => name)).not.toContain("submitted");
+  });
+});
+
 describe("the page's language service", () => {
   const declarations = JSON.parse(
     readFileSync(new URL("../../dist/studio/editor/declarations.json", import.meta.url), "utf8"),
@@ -221,6 +242,10 @@ describe("the page's language service", () => {
   it.each(["up", "nodes", "note"])("has the docstring of io.%s", (member) => {
     const text = `import type { IO, Port } from "quorate"; declare const io: IO<{ provides: Port; uses: {}; state: {} }>; io.${member}`;
     expect(service.describe({ ...source(text), at: text.length - 1 })?.docstring).toMatch(/\w+ \w+/);
+  });
+
+  it("marks a method that is newer than ES2023", () => {
+    expect(underlined("new Set([1]).union(new Set([2]));")).toEqual(["union"]);
   });
 
   it("knows the supplied modules and the globals of a hand-in, and no others", () => {

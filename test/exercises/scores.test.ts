@@ -9,7 +9,7 @@ import {
   testText,
 } from "../../src/cli/commands/learn/exercise/grade-text.ts";
 import type { Grading } from "../../src/cli/commands/learn/exercise/grading.ts";
-import { type Grade, scoreOf, scoreTests, stagesPassed } from "../../src/course/grading/grade.ts";
+import { type Grade, importsText, scoreOf, scoreTests, stagesPassed } from "../../src/course/grading/grade.ts";
 import { budgetResult } from "../../src/course/grading/judge-test.ts";
 import { raftExercise as exercise } from "../../src/course/textbook/consensus/raft/exercise/exercise.ts";
 import type { Trace } from "../../src/model/index.ts";
@@ -48,6 +48,37 @@ it("passes no stage without tests in a grade that was interrupted", () => {
   const small = { ...exercise, tests: exercise.tests.slice(0, 1) };
   const tests = scoreTests(small, small.tests, [{ test: "basic", outcome: "unknown", summary: "interrupted" }]);
   expect(stagesPassed({ file: "a.ts", source: "a.ts", exercise: small, tests })).toBe(0);
+});
+
+it("passes a stage without tests if the earlier ones pass", () => {
+  const small = { ...exercise, tests: exercise.tests.slice(0, 1) };
+  const tests = scoreTests(small, small.tests, [{ test: "basic", outcome: "holds", summary: "" }]);
+  expect(stagesPassed({ file: "a.ts", source: "a.ts", exercise: small, tests })).toBe(5);
+});
+
+it("scores a single test without those that it needs", () => {
+  const tests = exercise.tests.filter(({ name }) => name === "loss");
+  expect(scoreOf({ tests: scoreTests(exercise, tests, [{ test: "loss", outcome: "holds", summary: "" }]) })).toBe(8);
+});
+
+it("begins the reason of a failed hand-in with its imports, and says if an undecided test may have cost points", () => {
+  const results = [
+    { test: "basic", outcome: "holds", summary: "" },
+    { test: "concurrent", outcome: "holds", summary: "" },
+    { test: "loss", outcome: "violated", summary: "it is wrong" },
+    { test: "restarts", outcome: "unknown", summary: "interrupted" },
+  ] as const;
+  const imports = { files: ["a.ts", "b.ts"], supplied: ["course/links"] };
+  const grade = { ...failing(), tests: scoreTests(exercise, exercise.tests, results), imports };
+  const said = "It uses course/links, which the exercise supplies. It imports a.ts and b.ts.";
+  expect(importsText(imports)).toBe(said);
+  expect(gradesCsv([grade], 1, undefined)).toContain(
+    `"${said} it is wrong. The score may be too low, because the test restarts is undecided: interrupted"`,
+  );
+});
+
+it.each(["=1", "+1", "-1", "@a", " =1", "\ta"])("keeps the name %j from being a formula in a spreadsheet", (file) => {
+  expect(gradesCsv([{ ...failing(), file }], 1, undefined)).toContain(`\r\n"'${file}",`);
 });
 
 it("appends the seed and the score to the columns of the CSV file", () => {

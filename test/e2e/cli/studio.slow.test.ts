@@ -1,11 +1,15 @@
 import { createHash } from "node:crypto";
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { get } from "node:http";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterAll, describe, expect, it, onTestFinished } from "vitest";
+import { exerciseFiles } from "../../../src/cli/commands/learn/studio/exercise-files.ts";
+import { ownCourse } from "../../../src/cli/commands/learn/studio/own-lessons.ts";
 import { startStudio } from "../../../src/cli/commands/learn/studio/studio-server.ts";
+import { exercises } from "../../../src/course/lab/exercises/index.ts";
 import { traceFormat } from "../../../src/model/index.ts";
+import type { ShownExercise } from "../../../src/studio/exercise/shown-exercise.ts";
 import { parseReplay } from "../../../src/tools/simulator/index.ts";
 import { exampleLesson, examplePlayground, exampleWithGame } from "../../support/example-lesson.ts";
 import { quorate, quorateHere } from "./command.ts";
@@ -35,6 +39,11 @@ describe("quorate studio --out", () => {
     const first = await quorateHere(["studio", "--out", out, "--json"]);
     expect(JSON.parse(first.stdout)).toMatchObject({ directory: out, files: expect.arrayContaining(["index.html"]) });
     expect(await quorateHere(["studio", "--out", out, "--json"])).toEqual(first);
+    const { files, bytes }: { files: readonly string[]; bytes: number } = JSON.parse(first.stdout);
+    const bytesOf = (names: readonly string[]) => names.reduce((sum, name) => sum + statSync(join(out, name)).size, 0);
+    expect(bytesOf(files)).toBe(bytes);
+    expect(files.filter((name) => !/^quorate-\w{12}\//.test(name))).toEqual(["index.html"]);
+    expect(bytesOf(files.filter((name) => name.includes("/editor/")))).toBeLessThan(10_500_000);
   });
 
   it("replaces an earlier version, and keeps all files that it did not write", async () => {
@@ -96,21 +105,33 @@ describe("quorate studio", () => {
 describe("quorate studio serves", () => {
   const trace = join(folderWith({ "my run.jsonl": traceFormat }), "my run.jsonl");
 
-  /** Stops the command once it has printed its address, and returns the part after the port. */
-  const pageOf = async (...args: readonly string[]): Promise<string> => {
+  /** Stops the command once it has printed its address. */
+  const printedBy = async (...args: readonly string[]): Promise<string> => {
     const before = process.listeners("SIGHUP");
-    const finished = quorateHere(["studio", ...args, "--port", "0", "--json"]);
+    const finished = quorateHere(["studio", ...args]);
     const added = () => process.listeners("SIGHUP").find((listener) => !before.includes(listener));
     await expect.poll(added).toBeDefined();
     added()!("SIGHUP");
     const { status, stdout } = await finished;
     expect(status).toBe(0);
-    return JSON.parse(stdout).url.replace(/^http:\/\/localhost:\d+\//, "");
+    return stdout;
   };
+
+  /** The part of the address after the port. */
+  const pageOf = async (...args: readonly string[]): Promise<string> =>
+    JSON.parse(await printedBy(...args, "--port", "0", "--json")).url.replace(/^http:\/\/localhost:\d+\//, "");
+
+  it("on a free port if 4400 is taken, and says so", async () => {
+    // Another studio on this machine may have the port already.
+    const first = await startStudio(4400).catch(() => undefined);
+    onTestFinished(() => void first?.server.close());
+    expect(await printedBy()).toMatch(/localhost:(?!4400\/)\d+\/\n.*\nPort 4400 is in use/);
+  });
 
   it("the page that its arguments name", async () => {
     const pages = [await pageOf(), await pageOf(trace)];
     for (const text of ["consensus/paxos", "lessons", "lesson/paxos/2/present"]) pages.push(await pageOf(text));
+    expect([await pageOf("exercise/raft"), await pageOf("exercises")]).toEqual(["#exercise/raft", "#exercises"]);
     expect(pages).toEqual(["", "#trace", "#consensus/paxos", "#lessons", "#lesson/paxos/2/present"]);
     const replay = (await pageOf("consensus/paxos", "--set", "n=4")).slice(1);
     expect(parseReplay(replay)).toMatchObject({
@@ -131,11 +152,47 @@ describe("quorate studio serves", () => {
     expect(await answerTo("trace?fresh")).toEqual([200, "my%20run.jsonl", traceFormat]);
     expect(await answerTo("file")).toEqual([422, null, "broken\n"]);
     expect(await answerTo("cli/main.js")).toEqual([404, null, "There is no such file.\n"]);
+    expect((await fetch(url)).headers.get("Content-Security-Policy")).toContain("frame-ancestors 'none'");
     expect(await answerTo("trace", "POST")).toEqual([405, null, "Only GET is possible.\n"]);
     const foreign = new Promise((done) => get(url, { headers: { host: "localhost.example" } }, done));
     expect(await foreign).toHaveProperty("statusCode", 421);
     expect(server.address()).toMatchObject({ address: "127.0.0.1" });
     expect((await quorateHere(["studio", "--port", new URL(url).port])).stderr).toContain("is in use");
+  });
+});
+
+describe("quorate studio --exercises", () => {
+  it("replaces the course's exercise of the same name, and gives only the two services a chapter", async () => {
+    const exercise = { ...exercises[0]!, title: "Mine", lesson: "my-lesson" };
+    const files = exerciseFiles([{ exercise, code: "" }], [{ id: "my-lesson", title: "My lesson" }]);
+    const shown: readonly ShownExercise[] = JSON.parse(await files.get("studio/exercises.json")!());
+    expect(shown.map(({ name }) => name)).toEqual(exercises.map(({ name }) => name));
+    expect(shown.filter(({ isOwn }) => isOwn)).toMatchObject([{ title: "Mine", lesson: { title: "My lesson" } }]);
+    expect(shown.flatMap(({ name, chapter }) => (chapter ? `${name} ${chapter.split("\n")[0]}` : []))).toEqual([
+      "key-value # A service on a replicated log",
+      "sharded-store # Moving shards between groups",
+    ]);
+    for (const { guide } of shown)
+      expect(guide).toMatch(/## The module.*io\.timers.*io\.disk|## The module.*io\.disk.*io\.timers/s);
+  });
+
+  it("ends a lecturer's lesson with the exercises that name it, and sorts the lessons by their numbers", async () => {
+    const lessonOf = (id: string, number: number) =>
+      exampleLesson.replace("sender-crashes", id).replace("number: 1,", `number: ${number}, playground: false,`);
+    const folder = folderWith({ "a.ts": lessonOf("later", 2), "b.ts": lessonOf("earlier", 1) });
+    const exercise = { ...exercises[0]!, lesson: "later" };
+    const { lessons } = await ownCourse([join(folder, "a.ts"), join(folder, "b.ts")], [{ exercise, code: "" }]);
+    expect(lessons).toMatchObject([
+      { id: "earlier", exercises: [] },
+      { id: "later", exercises: [{ name: exercise.name }] },
+    ]);
+  });
+
+  it("refuses a file that imports a module of Node", () => {
+    const text = `import "node:os"; import { findExercise } from "quorate"; export default findExercise("vector-clocks");`;
+    const folder = folderWith({ "own.ts": text });
+    const finished = quorate(["studio", "--out", join(folder, "site"), "--exercises", join(folder, "own.ts")]);
+    expect(finished).toMatchObject({ status: 64, stderr: expect.stringContaining("node:os") });
   });
 });
 
@@ -163,6 +220,15 @@ describe("quorate studio --lessons", () => {
       /throws: .*my\.lesson\.ts:\d+/,
     ],
     ["a solution that loses", changed('solution: ["Lose', 'solution: ["Deliver', exampleWithGame), /does not win/],
+    [
+      "a game of more than 500 positions",
+      changed(
+        'chosen.length > 0 ? null : { text: "Your move", options: [',
+        'chosen.length > 0 ? null : { text: "", options: [...Array.from({ length: 498 }, (_, at) => ({ text: String(at), moves: [] })),',
+        exampleWithGame,
+      ),
+      /more than 500 positions/,
+    ],
     ["labels in a picture", changed("runs: [", "picture: { labels: {} }, runs: ["), /Use message and event/],
     [
       "a playground without goals",

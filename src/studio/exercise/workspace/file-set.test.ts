@@ -63,6 +63,7 @@ it.each([
   ["is damaged", new File(["PK"], "key-value.zip")],
   ["key-value.zip is larger", packed(assignment, { "key-value.ts": 'import "./a.ts"', "a.ts": " ".repeat(2e6) })],
   ["is not a hand-in", new File(["# The task"], "key-value.md")],
+  ["helpers.js is not a hand-in", new File([""], "helpers.js")],
   ["would both become key-value.ts", new File([starter], "second.ts")],
 ])("no file is opened if one %s", async (reason, file) => {
   const files = fileSetOf();

@@ -19,3 +19,12 @@ it("draws one counterexample for each violated property, and links the other tes
     /The test restarts failed[\s\S]*<a href="#loss">loss<\/a> has a counterexample[\s\S]*--test restarts/,
   );
 });
+
+it("has the score and the commands that repeat a test, without the teacher's folders, and needs no other file", () => {
+  const tests = [failed("loss", "AC1")];
+  const grade = { file: "class/ann", source: "class/ann/src/mine.ts", exercise: undefined, tests };
+  const page = feedbackPage(grade, { exercise: "private/own.ts", seed: 4711 });
+  expect(page).toContain("0 of 1 point");
+  expect(page).toContain("npx quorate exercise check mine.ts --exercise own.ts --seed 4711 --test loss<");
+  expect(page).toContain(`content="default-src 'none';`);
+});
