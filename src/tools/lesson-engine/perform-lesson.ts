@@ -26,6 +26,12 @@ interface Stage extends PreparedRun {
   readonly start: Progress;
 }
 
+/** A run or a step is located by its identity, but a lesson may use one twice, such as the opening of two runs. */
+const withDistinctSteps = (lesson: Lesson): Lesson => ({
+  ...lesson,
+  runs: lesson.runs.map((run) => ({ ...run, steps: run.steps.map((step) => ({ ...step })) })),
+});
+
 const stageOf = (lesson: Lesson, run: LessonRun, rulesOf: RulesOfBug): Stage => {
   const ready = prepareRun(lesson, run, run.bug === undefined ? [] : [run.bug], rulesOf);
   const { property = lesson.property, decisions = [] } = run;
@@ -204,8 +210,9 @@ const framesOf = (stage: Stage, chosen: readonly string[] = []): readonly Frame[
  * Runs a lesson. Throws `UsageError` if a move is impossible, or if a caption or an expected verdict disagrees with the
  * run.
  */
-export const performLesson = (lesson: Lesson, rulesOf: RulesOfBug): PerformedLesson => {
-  validateLesson(lesson);
+export const performLesson = (written: Lesson, rulesOf: RulesOfBug): PerformedLesson => {
+  validateLesson(written);
+  const lesson = withDistinctSteps(written);
   const { id, number, title, problem, rule, terms = [] } = lesson;
   const frames = lesson.runs.flatMap((run) => framesOf(stageOf(lesson, run, rulesOf)));
   return { id, number, title, problem, rule, terms, frames };
@@ -215,7 +222,8 @@ export const performLesson = (lesson: Lesson, rulesOf: RulesOfBug): PerformedLes
  * The frame of the game in step `index`, after the student's choices. In a practice step, the only choice is the seed
  * of the diagram.
  */
-export const performGame = (lesson: Lesson, rulesOf: RulesOfBug, index: number, chosen: readonly string[]): Frame => {
+export const performGame = (written: Lesson, rulesOf: RulesOfBug, index: number, chosen: readonly string[]): Frame => {
+  const lesson = withDistinctSteps(written);
   const step = lesson.runs.flatMap(({ steps }) => steps)[index];
   const run = lesson.runs.find(({ steps }) => (step?.game ?? practiceOf(step)) !== undefined && steps.at(-1) === step);
   if (run === undefined)
