@@ -242,7 +242,9 @@ it("leaves a test undecided if a teacher's code throws, but fails a hand-in that
 
 it("exits with 130 after Ctrl-C, and says that scores are missing", async () => {
   const files = ["ann.ts", "bob.ts"].map((name) => writeHandIn(folder, name, solutionText("raft", "figure-2.ts")));
-  const { child, finished } = startQuorate(["exercise", "check", ...files]);
+  const { child, finished } = startQuorate(["exercise", "check", ...files, "--csv", join(folder, "cut.csv")]);
   child.stdout!.once("data", () => child.kill("SIGINT"));
   expect(await finished).toMatchObject({ status: 130, stdout: expect.stringContaining("Undecided: 2 of 2 scores") });
+  const rows = parse(readFileSync(join(folder, "cut.csv")), { columns: true });
+  expect(rows).toMatchObject([{ result: "undecided" }, { result: "undecided" }]);
 });

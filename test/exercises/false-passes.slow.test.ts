@@ -62,7 +62,7 @@ it("says that a variable outside the state is reset", () => {
 });
 
 it.each([
-  ["in a handler", inWrite("for (;;);"), /loops forever at hand-in.ts:\d+/],
+  ["in a handler", inWrite("for (;;);"), /loops forever at hand-in.ts:\d+ \(it was stopped after 3 s\)/],
   ["while it loads", withTop("for (;;);"), /did not load/],
 ])("fails a hand-in that loops %s", (_, text, summary) => {
   expect(gradeOf(text, ["--step-seconds", "3"])).toMatchObject({ status: 1, summary: expect.stringMatching(summary) });

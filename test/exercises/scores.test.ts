@@ -11,6 +11,7 @@ import {
 import type { Grading } from "../../src/cli/commands/learn/exercise/grading.ts";
 import { type Grade, importsText, scoreOf, scoreTests, stagesPassed } from "../../src/course/grading/grade.ts";
 import { budgetResult } from "../../src/course/grading/judge-test.ts";
+import { variableHint } from "../../src/course/grading/variable-hint.ts";
 import { raftExercise as exercise } from "../../src/course/textbook/consensus/raft/exercise/exercise.ts";
 import type { Trace } from "../../src/model/index.ts";
 import { shortJson } from "../support/short-json.ts";
@@ -75,6 +76,15 @@ it("begins the reason of a failed hand-in with its imports, and says if an undec
   expect(gradesCsv([grade], 1, undefined)).toContain(
     `"${said} it is wrong. The score may be too low, because the test restarts is undecided: interrupted"`,
   );
+});
+
+it("names the line and the file of a variable outside the state", () => {
+  const files = new Map([
+    ["main.ts", "const limit = 3;"],
+    ["relay.ts", "\nconst seen = new Set<string>();"],
+  ]);
+  expect(variableHint(files)).toMatch(/^Line 2 of relay.ts declares a variable outside the state/);
+  expect(variableHint(new Map([...files].slice(0, 1)))).toBe("");
 });
 
 it.each(["=1", "+1", "-1", "@a", " =1", "\ta"])("keeps the name %j from being a formula in a spreadsheet", (file) => {

@@ -180,6 +180,7 @@ export const course = {
       "grades each file of a class alone",
       "begins the CSV file with a byte order mark",
       "grades a folder for each student",
+      "draws three violated properties",
     ),
     refuses: [
       "test/exercises/all-cases.slow.test.ts: vector-clocks gives the starting file no points",
@@ -192,7 +193,11 @@ export const course = {
         "reads the real clock",
         "never responds",
         "if the time limit ends its grading",
+        "sends without end",
+        "loops in a handler",
+        "ends its process with one allocation",
       ),
+      ...tests("test/exercises/command.slow.test.ts", "exits with 1 for a folder", "exits with 130"),
       "test/exercises/endless-step.slow.test.ts",
     ],
   },
@@ -216,7 +221,14 @@ export const course = {
     sources: ["src/course/grading/"],
     works: [
       "test/exercises/scores.test.ts",
-      "test/exercises/other-commands.slow.test.ts: replays the counterexample of a grade",
+      "test/exercises/judge-tests.test.ts",
+      "test/exercises/time-scales.slow.test.ts",
+      ...tests(
+        "test/exercises/other-commands.slow.test.ts",
+        "replays the counterexample of a grade",
+        "runs and explores",
+      ),
+      ...tests("test/exercises/wrong-grades.slow.test.ts", "whose fast tick", "an exception in an async function"),
     ],
     refuses: "test/exercises/scores.test.ts: counts no stage after one that failed",
   },
@@ -226,6 +238,7 @@ export const course = {
     refuses: [
       "test/exercises/definitions.test.ts: refuses a teacher's definition",
       "test/exercises/wrong-grades.slow.test.ts: refuses a workload with a request",
+      "test/exercises/command.slow.test.ts: if a teacher's code throws",
     ],
   },
 

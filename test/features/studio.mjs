@@ -11,14 +11,23 @@ export const studio = {
   "studio: questions and pictures": {
     sources: ["src/studio/lesson/"],
     works: [
-      ...tests("test/web/lessons.test.ts", "a step is saved as an SVG", "a presentation has larger type"),
+      ...tests(
+        "test/web/lessons.test.ts",
+        "a step is saved as an SVG",
+        "a presentation has larger type",
+        "a touch on a term",
+      ),
+      "src/studio/playground/draw-ring.test.ts",
       "test/web/step-motion.test.ts: a step plays to its still picture",
     ],
-    refuses: "test/web/lessons.test.ts: a question stops the arrow key",
+    refuses: [
+      "test/web/lessons.test.ts: a question stops the arrow key",
+      "test/web/step-motion.test.ts: the verdict and the marks of a fault wait",
+    ],
   },
   "studio: sentences and the student's moves": {
     sources: ["src/studio/lesson/"],
-    works: "test/web/step-motion.test.ts: a sentence appears with its event",
+    works: tests("test/web/step-motion.test.ts", "a sentence appears with its event", "the step's goal can be skipped"),
     refuses: "test/web/step-motion.test.ts: Diagram: a wrong move gets an answer",
   },
   "studio: a lecturer's lesson": {
@@ -35,12 +44,14 @@ export const studio = {
       "undo takes a move back",
       "Diagram: a message is drawn",
       "does not count the download",
+      "has its recap",
     ),
     refuses: tests(
       "test/web/playgrounds.test.ts",
       "is not a win",
       "truncated or impossible link",
       "system model forbids",
+      "can't be called impossible",
     ),
   },
   "studio: practice": {
@@ -55,7 +66,12 @@ export const studio = {
   },
   "studio: the compiler of hand-ins": {
     sources: ["src/studio/exercise/workspace/worker/", "src/studio/exercise/sandbox/"],
-    works: "test/exercises/in-the-page.slow.test.ts: gives the command line's run for raft/figure-2.ts",
+    works: tests(
+      "test/exercises/in-the-page.slow.test.ts",
+      "gives the command line's run for raft/figure-2.ts",
+      "the playground of a hand-in",
+      "marks a method that is newer",
+    ),
     refuses: "test/exercises/in-the-page.slow.test.ts: refuses, like the command line",
   },
   "studio: a student's saved files": {
@@ -80,19 +96,37 @@ export const studio = {
       "a typed solution gets 100 points",
       "leads to the handler of a step",
       "breaks their own protocol by hand",
+      "a task's chapter",
     ),
-    refuses: tests("test/web/exercises.test.ts", "an endless loop fails", "a syntax error", "code in the sandbox"),
+    refuses: tests(
+      "test/web/exercises.test.ts",
+      "an endless loop fails",
+      "a clock fails",
+      "the network fails",
+      "the site's Node lacks",
+      "a change of a global object",
+      "the lab's Raft only by an import",
+      "a syntax error",
+      "code in the sandbox",
+    ),
   },
   "studio: a teacher's exercise": {
     sources: ["src/cli/commands/learn/studio/exercise-files"],
-    works: "test/web/exercises.test.ts: a teacher's exercise is listed",
+    works: [
+      "test/web/exercises.test.ts: a teacher's exercise is listed",
+      "test/e2e/cli/studio.slow.test.ts: quorate studio --exercises",
+    ],
     refuses: "test/web/exercises.test.ts: refuses a teacher's file that imports one",
   },
 
   // The lab in a browser
   "studio: the engine": {
     sources: ["src/studio/engine/", "src/studio/diagram/"],
-    works: ["src/studio/engine/engine.test.ts", "src/studio/engine/picture-of-run.slow.test.ts"],
+    works: [
+      "src/studio/engine/engine.test.ts",
+      "src/studio/engine/picture-of-run.slow.test.ts",
+      "src/studio/engine/find-violation.slow.test.ts",
+    ],
     refuses: "src/studio/engine/examples.slow.test.ts: a timed example",
   },
   "studio: the lab and its runs": {
@@ -125,7 +159,7 @@ export const studio = {
   },
   "quorate studio": {
     sources: ["src/cli/commands/learn/studio/"],
-    works: "test/e2e/cli/studio.slow.test.ts: the page that its arguments name",
+    works: tests("test/e2e/cli/studio.slow.test.ts", "the page that its arguments name", "if 4400 is taken"),
     refuses: tests("test/e2e/cli/studio.slow.test.ts", "only to GET requests", "a file that is no trace"),
   },
   "quorate studio --out": {

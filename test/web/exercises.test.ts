@@ -1,10 +1,11 @@
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { runTask } from "../../src/course/grading/judge-test.ts";
 import { exercises } from "../../src/course/lab/exercises/index.ts";
 import { replaced, solutionText } from "../exercises/cases.ts";
 import { seriousFindings } from "./accessibility.ts";
-import { open, quorate, serve } from "./browser.ts";
+import { newPage, open, quorate, serve } from "./browser.ts";
 import { check, press, staticStudio, write } from "./exercise-controls.ts";
 
 const greetingFile = "test/released/0.4.0/greeting.exercise.ts";
@@ -52,6 +53,8 @@ it("a task's chapter and the guide are in the page", async () => {
 it("a counterexample plays, shows only the student's variables, and leads to the handler of a step", async () => {
   const page = await open(urlOf("exercise/raft"));
   await page.getByRole("heading", { name: "System model" }).waitFor();
+  const tabs = await page.locator(".beside .tabs button").allTextContents();
+  expect(tabs).toEqual(["Task", "Guide", "Tests", "Counterexample", "Playground"]);
   expect(await seriousFindings(page)).toEqual([]);
   await press(page, "Check");
   await page.getByRole("button", { name: "Pause" }).waitFor();
@@ -97,39 +100,59 @@ it("the student breaks their own protocol by hand", async () => {
 const inHandler = (code: string): string => replaced(eager, [["s.seen.add(key);", `s.seen.add(key);\n${code}`]]);
 const added = lineOf(eager, "s.seen.add(key);") + 1;
 
-it.each([
-  ["an endless loop", inHandler("while (true) {}"), new RegExp(`does not end.*reliable-broadcast.ts:${added}`)],
-  ["a loop that catches the error", inHandler("try { for (;;); } catch {}"), /does not end/],
-  ["a loop that sends", inHandler("for (;;) io.links.send(from, message);"), new RegExp(`broadcast.ts:${added}`)],
-  ["an endless recursion", inHandler("const f = (): number => f() + 1; f();"), new RegExp(`stack.*ts:${added}`)],
-  [
-    "a flood",
-    replaced(eager, [
-      ["if (s.seen.has(key)) return;", "for (const to of io.nodes) io.links.send(to, message); return;"],
-    ]),
-    /messages never stop/i,
-  ],
-  ["a loop at the top level", `while (true) {}\n${eager}`, /cannot be loaded.*does not end.*broadcast.ts:1/],
-  ["an error after a test for a global", inHandler("throw new Error(typeof performance);"), /throws: undefined/],
-  ["a clock", inHandler("new Date();"), /Date is not available/],
-  ["the network", inHandler('fetch("/reached");'), /fetch is not defined/],
-  ["a global of the worker", inHandler("io.note(String(self));"), new RegExp(`self is not defined.*ts:${added}`)],
-  [
-    "a method that the site's Node lacks",
-    inHandler(`new Set().${"union" in Set.prototype ? "newer" : "union"}(s.seen);`),
-    /is not a function/,
-  ],
-  ["a changed limit of the engine", `Error.stackTraceLimit = 50;\n${eager}`, /global object/],
-  ["a replaced method", `Array.prototype.copyWithin = () => [];\n${eager}`, /global object/],
-  ["a change of a global object", `Object.assign(Array.prototype, { last: 1 });\n${eager}`, /global object/],
-])("%s fails the first test with a sentence", async (_, text, sentence) => {
-  const page = await openBroadcast();
-  await write(page, text);
-  await press(page, "Check");
-  await page.locator(".score", { hasText: /[1-9]\d* of \d+ tests|^0 of 100 points $/ }).waitFor();
-  await press(page, "Tests");
-  expect(await page.locator("[data-test=basic][data-outcome=violated]").textContent()).toMatch(sentence);
-  expect(requests).not.toContain("/reached");
+describe("a hand-in with", () => {
+  // A new page would take seconds to start its compiler.
+  let shared: Awaited<ReturnType<typeof newPage>>;
+  beforeAll(async () => {
+    shared = await newPage(still);
+    await shared.page.goto(urlOf("exercise/reliable-broadcast"));
+  });
+  afterAll(() => shared.page.close());
+
+  it.each([
+    [
+      "an endless loop",
+      inHandler("while (true) {}"),
+      new RegExp(`does not end.* 1,000,000 rounds.*reliable-broadcast.ts:${added}`),
+    ],
+    ["a loop that catches the error", inHandler("try { for (;;); } catch {}"), /does not end/],
+    ["a loop that sends", inHandler("for (;;) io.links.send(from, message);"), new RegExp(`broadcast.ts:${added}`)],
+    ["an endless recursion", inHandler("const f = (): number => f() + 1; f();"), new RegExp(`stack.*ts:${added}`)],
+    [
+      "a flood",
+      replaced(eager, [
+        ["if (s.seen.has(key)) return;", "for (const to of io.nodes) io.links.send(to, message); return;"],
+      ]),
+      /messages never stop/i,
+    ],
+    ["a loop at the top level", `while (true) {}\n${eager}`, /cannot be loaded.*does not end.*broadcast.ts:1/],
+    ["an error after a test for a global", inHandler("throw new Error(typeof performance);"), /throws: undefined/],
+    ["a clock", inHandler("new Date();"), /Date is not available/],
+    ["the network", inHandler('fetch("/reached");'), /fetch is not defined/],
+    ["a global of the worker", inHandler("io.note(String(self));"), new RegExp(`self is not defined.*ts:${added}`)],
+    [
+      "a method that the site's Node lacks",
+      inHandler(`new Set().${"union" in Set.prototype ? "newer" : "union"}(s.seen);`),
+      /is not a function/,
+    ],
+    ["a changed limit of the engine", `Error.stackTraceLimit = 50;\n${eager}`, /global object/],
+    ["a replaced method", `Array.prototype.copyWithin = () => [];\n${eager}`, /global object/],
+    ["a change of a global object", `Object.assign(Array.prototype, { last: 1 });\n${eager}`, /global object/],
+  ])("%s fails the first test with a sentence", async (_, text, sentence) => {
+    const { page, errors } = shared;
+    await write(page, text);
+    await expect.poll(() => page.locator(".score").textContent()).toMatch(/^$|before your last change/);
+    await press(page, "Check");
+    await page.locator(".score", { hasText: /[1-9]\d* of \d+ tests have ended$|^0 of 100 points $/ }).waitFor();
+    // The further tests would slow down the next case. They may have ended by now.
+    await page.evaluate(
+      '[...document.querySelectorAll("header button")].find((one) => one.textContent === "Stop")?.click()',
+    );
+    await press(page, "Tests");
+    expect(await page.locator("[data-test=basic][data-outcome=violated]").textContent()).toMatch(sentence);
+    expect(requests).not.toContain("/reached");
+    expect(errors.splice(0)).toEqual([]);
+  });
 });
 
 it("a failure comes with a hint if the file has a variable outside the state", async () => {
@@ -218,6 +241,22 @@ it("a teacher's exercise is listed, and graded in the page", async () => {
     score: 6,
     outcomes: { basic: "holds", loss: "violated", four: "violated", orders: "violated", frugal: "holds" },
   });
+  await page.locator("[data-test=orders]").getByRole("button", { name: "Show the run" }).click();
+  await page.locator(".counterexample", { hasText: "orders" }).locator("canvas").waitFor();
+  expect(await page.getByRole("region", { name: "Your variables" }).count()).toBe(0);
+
+  await page.evaluate(`{
+    const post = MessagePort.prototype.postMessage;
+    MessagePort.prototype.postMessage = function (message) {
+      if (message?.kind === "examine") window.firstSeed ??= message.ask.task.seed;
+      post.call(this, message);
+    };
+  }`);
+  await press(page, "Tests");
+  await page.getByLabel("Seed").fill("4711");
+  await press(page, "Check");
+  const { seed } = runTask({ examiner: { seed: 4711 }, test: exercises[0]!.tests[0] } as never);
+  await expect.poll(() => page.evaluate("window.firstSeed")).toBe(seed);
 });
 
 it("the site has no solution, and refuses a teacher's file that imports one", () => {

@@ -8,6 +8,7 @@ import { extname, join } from "node:path";
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { exercises } from "../../src/course/lab/exercises/index.ts";
+import { findScenario } from "../../src/course/lab/index.ts";
 import { lessons } from "../../src/course/lab/syllabus/lessons.ts";
 import { papers } from "../../src/course/lab/syllabus/papers.ts";
 import { stepIdsOf } from "../../src/tools/lesson-engine/step-ids.ts";
@@ -74,6 +75,13 @@ const expectToFitProjector = async (page: Page): Promise<void> => {
   await page.setViewportSize(viewport);
 };
 
+/** The link to a lesson's first scenario that is in the lab, if it has one. */
+const labScenarioOf = (id: string): readonly string[] => {
+  const lesson = lessons.find((one) => one.id === id)!;
+  const ids = lesson.runs.map(({ scenario = lesson.scenario }) => scenario.id);
+  return ids.flatMap((one) => (findScenario(one) === undefined ? [] : `#${one}`)).slice(0, 1);
+};
+
 // This is the part of a walk that is cheap enough for every change.
 describe("the page of a lesson", () => {
   let shared: Awaited<ReturnType<typeof newPage>>;
@@ -83,7 +91,7 @@ describe("the page of a lesson", () => {
   });
   afterAll(() => shared.page.close());
 
-  it.each(lessons)("shows each step of $id with its verdict, and then its playground", async ({ id, runs }) => {
+  it.each(lessons)("shows each step of $id with its verdict, and then its playground", async ({ id, runs, rule }) => {
     const { page, errors } = shared;
     const ids = stepIdsOf({ runs });
     for (const [at, { title, verdict }] of runs.flatMap((run) => run.steps).entries()) {
@@ -97,6 +105,13 @@ describe("the page of a lesson", () => {
     }
     await page.goto(`${urls.served}#lesson/${id}/play`);
     await settled(page);
+    const ways = await page.locator(".ways > a").evaluateAll((all) => all.map((one) => one.getAttribute("href")));
+    expect(ways).toEqual([
+      papers[id]!.url,
+      ...labScenarioOf(id),
+      ...exercises.filter(({ lesson }) => lesson === id).map(({ name }) => `#exercise/${name}`),
+    ]);
+    expect(await page.locator(".rule").textContent()).toContain(rule);
     expect(errors.splice(0)).toEqual([]);
   });
 });
@@ -210,6 +225,8 @@ it("a question stops the arrow key until it is answered, and says why an answer 
   );
   await page.keyboard.press("ArrowRight");
   await page.locator('main[data-step="3"]').waitFor();
+  await click(page, "Back", "Ask again");
+  expect(await page.locator(".question [role=status]").textContent()).toBe("");
 });
 
 it("an answer is kept until the student asks again, or takes the lesson again", async () => {
@@ -237,6 +254,10 @@ it("a touch on a term shows its definition inside a phone's screen, and a touch 
   expect(x >= 0 && y >= 0 && x + width <= 390 && y + height <= 844).toBe(true);
   expect(await popover.getByRole("link").getAttribute("href")).toMatch(/^#glossary\/./);
   await page.locator("h1").tap();
+  await popover.waitFor({ state: "detached" });
+  await page.locator(".term:visible").first().tap();
+  await popover.waitFor();
+  await page.keyboard.press("Escape");
   await popover.waitFor({ state: "detached" });
 });
 
@@ -304,6 +325,14 @@ it("the lab draws the views of a scenario", async () => {
 it("a step is saved as an SVG with its caption", async () => {
   const page = await open(`${urls.served}#lesson/paxos/12`);
   await page.getByText("Share", { exact: true }).click();
+  expect(await page.locator(".bug-lines > *").allTextContents()).toEqual([
+    expect.stringMatching(/^− /),
+    expect.stringMatching(/^\+ /),
+  ]);
+  expect(await page.getByLabel("Link to this step").inputValue()).toBe(`${urls.served}#lesson/paxos/12`);
+  expect(await page.getByLabel("Frame for notes").inputValue()).toMatch(
+    /^<iframe src="\S+#lesson\/paxos\/12\/embed" .*height="500">/,
+  );
   const [download] = await Promise.all([page.waitForEvent("download"), click(page, "Save this step as SVG")]);
   const svg = readFileSync(await download.path(), "utf8");
   expect(download.suggestedFilename()).toBe("paxos-12.svg");

@@ -155,6 +155,7 @@ it("the mouse alone wins a goal, and the front page shows the stored win", async
   await choose(spot(page, /from replica 3 to Bob/), mouse, "Deliver now");
   await standing(page, "won");
   expect(await page.locator(".verdicts [data-outcome=violated]").count()).toBe(1);
+  expect(await page.locator(".verdicts [data-outcome=violated]").textContent()).toContain(": violated.");
   expect(await starsOf(page)).toMatch(/^1 of/);
 });
 
@@ -208,6 +209,24 @@ it("a goal can't be called impossible before a move, and a reset is no move", as
   await press(page, mouse, "Reset");
   await press(page, mouse, "It can't be done");
   expect(await page.locator(".goal").textContent()).toContain("Try it first.");
+  await press(page, mouse, "Alice writes");
+  await press(page, mouse, "It can't be done");
+  expect(await page.locator(".goal[data-standing=open]").textContent()).toContain("It can be done.");
+  await press(page, mouse, /With r = w = 2/);
+  await press(page, mouse, "Alice writes");
+  await press(page, mouse, "It can't be done");
+  expect(await page.locator(".goal").getAttribute("data-standing")).toBe("seen through");
+});
+
+it("a goal that is reached has its recap, and then its moral", async () => {
+  const venue = playgroundOf(lessons.find(({ id }) => id === "latency")!)!;
+  const { session, untilUs: atUs } = demonstrate(venue, "bandwidth");
+  const page = await open("about:blank", desktop);
+  await follow(page, `${url}#lesson/latency/play?${sessionText({ session, atUs })}`);
+  await standing(page, "shown");
+  expect(await page.locator(".goal").textContent()).toContain(
+    `60 ms instead of 240. ${venue.playground.goals[0]!.moral}`,
+  );
 });
 
 it("a move that follows at once does not overtake the one before it", async () => {
@@ -274,6 +293,10 @@ it("undo takes a move back, and a shared link gives the same state", async () =>
     await press(one, enter, "Undo");
     expect(await stateOf(one)).toEqual(sent);
   }
+  await other.keyboard.press(".");
+  await expect.poll(() => stateOf(other)).not.toEqual(sent);
+  await other.keyboard.press("u");
+  await expect.poll(async () => (await stateOf(other)).messages).toEqual([]);
 });
 
 it("a damaged, truncated or impossible link gives a sentence and a fresh start", async () => {

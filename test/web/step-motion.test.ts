@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import type { Page } from "playwright-core";
 import { beforeAll, expect, it } from "vitest";
 import { lessons } from "../../src/course/lab/syllabus/lessons.ts";
-import { showLesson } from "../../src/course/lab/syllabus/show-lesson.ts";
+import { playgroundOf, showLesson } from "../../src/course/lab/syllabus/show-lesson.ts";
 import { viewsWords } from "../../src/tools/lesson-engine/frame-words.ts";
 import { seriousFindings } from "./accessibility.ts";
 import { click, finishStep, open, serve } from "./browser.ts";
@@ -18,6 +18,8 @@ const { frame, arrow, before, after } = frames.flatMap((one, at) =>
     return fits ? { frame: one, arrow: message, before: from, after: to } : [];
   }),
 )[0]!;
+
+const paxos = playgroundOf(lessons.find(({ id }) => id === "paxos")!)!.playground;
 
 let url: string;
 const stepUrl = (step: string): string => url.replace(/#.*/, `#lesson/${step}`);
@@ -86,6 +88,8 @@ it("a step plays to its still picture, and can be replayed and paused", async ()
   await isOver(page);
   expect(await page.locator(".transport .plays").textContent()).toContain("Replay");
   expect(await page.locator(".space-time .drawing").innerHTML()).toBe(picture);
+  await page.keyboard.press("k");
+  await page.locator(".space-time[data-is-over=false]").waitFor();
 });
 
 it("with reduced motion, a step is its still picture from the first frame", async () => {
@@ -161,6 +165,16 @@ it("a sentence appears with its event and lights it up, the student can go back,
   expect(await textsOf(page, ".label")).not.toContain("decides cat");
   await click(page, "Back");
   expect((await shownText(page)).join("")).not.toContain("gives up");
+  for (const [forwards, backwards] of [
+    ["Space", "ArrowLeft"],
+    ["ArrowRight", "PageUp"],
+  ] as const) {
+    await page.evaluate("document.activeElement.blur()");
+    await page.keyboard.press(forwards);
+    await expect.poll(async () => (await shownText(page)).join("")).toContain("gives up");
+    await page.keyboard.press(backwards);
+    await expect.poll(async () => (await shownText(page)).join("")).not.toContain("gives up");
+  }
   expect(await page.locator(".caption").ariaSnapshot()).toContain("Acceptors 2 and 3 accept");
   await page.evaluate('dispatchEvent(new Event("beforeprint"))');
   await isOver(page);
@@ -176,9 +190,31 @@ it.each(["Cluster", "Diagram"])("%s: a wrong move gets an answer, and the right 
   await click(page, "Crash");
   expect(await page.locator(".answer").textContent()).toContain("would survive that too");
   expect(await seriousFindings(page)).toEqual([]);
-  await click(page, "Close", /to acceptor 3$/, "Drop");
+  await page.keyboard.press("Escape");
+  await page.getByRole("dialog").waitFor({ state: "detached" });
+  await click(page, /to acceptor 3$/, "Deliver now");
+  expect(await page.locator(".answer").allTextContents()).toEqual([expect.stringContaining("never hear of cat")]);
+  expect((await shownText(page)).join("")).not.toContain("never arrives");
+  await click(page, "Drop");
   await page.locator(".task").waitFor({ state: "detached" });
   expect((await shownText(page)).join("")).toContain("The copy for acceptor 3 never arrives");
+});
+
+it("with reduced motion, the whole caption follows the move, and the step's goal can be skipped", async () => {
+  const page = await open(stepUrl("paxos/3"), { reducedMotion: "reduce" });
+  await page.locator(".task").waitFor();
+  expect((await shownText(page)).join("")).not.toContain("never arrives");
+  await click(page, "Show me");
+  expect((await shownText(page)).join("")).toMatch(/never arrives.*decides cat/);
+  const halos = page.locator(".space-time .halo");
+  expect(await halos.count()).toBe(0);
+  await page.locator(".caption mark").last().hover();
+  await expect.poll(() => halos.count()).toBeGreaterThan(0);
+  await click(page, "Try it yourself");
+  const { title } = paxos.goals.find(({ id }) => id === "one-down")!;
+  expect(await page.locator(".goals h2").textContent()).toBe(`Try it yourself: ${title}`);
+  await click(page, "Skip this goal");
+  await page.waitForURL(/#lesson\/paxos\/4$/);
 });
 
 it("the arcs of all timers have one scale", async () => {

@@ -101,3 +101,16 @@ it("rewinding to an event offers the same choices as before that event", async (
   for (const { events, next } of seen)
     expect((await after((await answers.rewind({ request: request!, id: events })).path)).next).toEqual(next);
 });
+
+it("refuses a trace file of more than 400 MB, or of more than 200 processes", async () => {
+  const large = Object.defineProperty(new Blob([]), "size", { value: 400_000_001 });
+  await expect(answers.read({ file: large, name: "a" })).rejects.toThrow("larger than 400 MB");
+  await run("broadcast/best-effort");
+  const header = JSON.parse((await answers.export({ format: "trace", all: true })).split("\n")[0]!);
+  const read = (length: number) => {
+    const nodes = Array.from({ length }, (_, id) => ({ id, name: `p${id}` }));
+    return answers.read({ file: new Blob([`${JSON.stringify({ ...header, nodes })}\n`]), name: "a" });
+  };
+  expect((await read(200)).summary.origin).toBe("trace");
+  await expect(read(201)).rejects.toThrow("the studio draws at most 200");
+});

@@ -1,8 +1,8 @@
 import type { JSX } from "preact";
 import type { Frame, PerformedLesson, Phrase } from "../../tools/lesson-engine/index.ts";
 import { termsIn, WithTerms } from "../course/with-terms.tsx";
-import { pagePalette } from "./drawing-view.tsx";
 import type { StepProps } from "./moving-figure.tsx";
+import { pagePalette } from "./page-palette.ts";
 
 type CaptionProps = Pick<StepProps, "walk" | "player">;
 

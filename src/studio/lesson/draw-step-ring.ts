@@ -16,7 +16,7 @@ import {
 } from "../playground/draw-ring.ts";
 import { backdropOf } from "../playground/draw-scenery.ts";
 import { type Position, pointOn, type Ring } from "../playground/lay-out-ring.ts";
-import { pagePalette as palette } from "./drawing-view.tsx";
+import { pagePalette as palette } from "./page-palette.ts";
 import { arrowsOf, markWidth, type Note, noteSizeOf, notesOf, restShare } from "./ring-notes.ts";
 
 /** What stays in place while a step plays. */

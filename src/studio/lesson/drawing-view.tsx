@@ -2,29 +2,12 @@ import { useSignal } from "@preact/signals";
 import { type ComponentChild, h, type JSX, type RefObject } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { drawViews } from "../../tools/lesson-engine/draw/draw-views.ts";
-import type { Palette } from "../../tools/lesson-engine/draw/palette.ts";
 import { type Drawing, svgOf } from "../../tools/lesson-engine/draw/shapes.ts";
 import { viewsWords } from "../../tools/lesson-engine/frame-words.ts";
 import type { Frame } from "../../tools/lesson-engine/index.ts";
 import type { Shape } from "../../tools/trace/svg/markup.ts";
 import { loadStyles } from "../page/load-styles.ts";
-
-/** The colours of the page's theme. */
-export const pagePalette: Palette = {
-  blue: "var(--term-1)",
-  purple: "var(--term-2)",
-  teal: "var(--term-3)",
-  amber: "var(--term-4)",
-  pink: "var(--term-5)",
-  olive: "var(--term-6)",
-  plain: "var(--faint)",
-  good: "var(--good)",
-  bad: "var(--violation)",
-  text: "var(--text)",
-  lane: "var(--lane)",
-  shade: "var(--shade)",
-  surface: "var(--surface)",
-};
+import { pagePalette } from "./page-palette.ts";
 
 const nodeOf = (node: Shape | string): ComponentChild =>
   typeof node === "string"

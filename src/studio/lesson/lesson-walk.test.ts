@@ -1,4 +1,4 @@
-import { afterAll, beforeEach, expect, it, vi } from "vitest";
+import { afterAll, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import type { Session } from "../../tools/lesson-engine/playground/clip.ts";
 import { parseSession, sessionText } from "../../tools/lesson-engine/playground/session-link.ts";
 import type { LessonAddress } from "../page/address.ts";
@@ -30,7 +30,7 @@ const engine = {
   demonstrate: async () => ({ session: solution, untilUs: 50 }),
   clip: async ({ actions }: Session, fromUs: number) => ({
     ...{ fromUs, untilUs: 99, isAtRest: true, board: { startUs: 0, tickUs: 10 }, beats: [], moments: [] },
-    judgement: { isReached: actions.length > 1 },
+    judgement: { isReached: actions.length > 1, recap: `after ${actions.length}` },
   }),
 };
 const walkAt = (address: Partial<LessonAddress>) =>
@@ -51,6 +51,24 @@ it("a student walks through the steps and the rule, and a question blocks until 
   expect([walk.chosen, ...places]).toEqual([1, "b rule", "b", "b rule", "c", "b"]);
   walk.retake();
   expect([walk.hashFor("embed"), progress.of("my").answers]).toEqual(["#lesson/my/a/embed", {}]);
+});
+
+it("a verdict waits for the answer, which the student can have asked again", () => {
+  const walk = walkAt({ step: "b" });
+  const judged = [undefined, 0, undefined].map((option) => {
+    walk.answer(option);
+    return walk.isJudged;
+  });
+  expect([judged, progress.of("my").answers]).toEqual([[false, true, false], {}]);
+});
+
+it("the choice of a picture lasts through the lesson, for the steps that have a ring", () => {
+  const walk = walkAt({});
+  const views = () => [{ view: "ring" }, undefined].map((ring) => walk.viewOf({ ring } as never));
+  expect(views()).toEqual(["ring", "diagram"]);
+  walk.view.value = "diagram";
+  walk.next();
+  expect(views()).toEqual(["diagram", "diagram"]);
 });
 
 const act = (id: string, answer = "") => ({ id, acts: [{ answer }] });
@@ -99,6 +117,16 @@ it("a step waits for each act of the student's move, goes back by a sentence, an
   await expect.poll(() => walk.shownPlayground!.goal.value!.id).toBe("one");
 });
 
+it("the parts of a move may come in any order, and a step that is still waits only for the move", () => {
+  vi.stubGlobal("matchMedia", () => ({ matches: true }));
+  onTestFinished(() => void vi.stubGlobal("matchMedia", () => ({ matches: false })));
+  const player = toldWalk("page").player.value!;
+  player.dealWith("y");
+  expect([player.row.value, player.task.value === undefined, player.isPlaying.value]).toEqual([2, false, false]);
+  player.dealWith("x");
+  expect([player.row.value, player.isOver.value, player.isPlaying.value]).toEqual([4, true, false]);
+});
+
 it("one key takes a presentation through the sentences and the student's move, past the goal", () => {
   const walk = toldWalk("present");
   const places = [1, 2, 3, 4].map(() => {
@@ -126,7 +154,7 @@ it("a student's own moves win a goal, can be undone, and are in the link up to t
   await store.act(drop);
   await store.seek(30);
   expect([times(), store.standing.value, progress.of("my").goals]).toEqual([[1, 12], "won", ["one"]]);
-  expect(walkAt({}).playground!.goal.value!.id).toBe("two");
+  expect([walkAt({}).playground!.goal.value!.id, store.recap]).toEqual(["two", "after 2"]);
   await store.seek(5);
   expect(times()).toEqual([1]);
   await store.undo();
@@ -138,6 +166,32 @@ it("a student's own moves win a goal, can be undone, and are in the link up to t
   await store.chooseGoal(undefined);
   await store.restart();
   expect(store.playback.session.value).toEqual({ goal: undefined, values: {}, seed: 2, actions: [] });
+});
+
+it("a run takes 500 moves, and no more", async () => {
+  const store = walkAt({}).playground!;
+  const actions = Array.from({ length: 499 }, (_, at) => ({ ...drop, atUs: at + 1 }));
+  await store.open(sessionText({ session: { ...solution, actions }, atUs: 499 }));
+  const after = async () => {
+    await store.act(drop);
+    return [store.playback.session.value.actions.length, store.notice.value];
+  };
+  expect(await after()).toEqual([500, ""]);
+  expect(await after()).toEqual([500, "A run has at most 500 moves. Start again."]);
+});
+
+it("a live playground runs from the start, unless its goal is paused", async () => {
+  const playground = { goals: [{ id: "one" }, { id: "two", isPaused: true }], settings: [], isLive: true };
+  const store = new LessonWalk(
+    { ...lesson, playground } as never,
+    undefined,
+    { id: "my", mode: "page" },
+    engine as never,
+  ).playground!;
+  await store.chooseGoal("one");
+  expect(store.playback.pace.value).toBe("playing");
+  await store.chooseGoal("two");
+  expect(store.playback.pace.value).toBe("paused");
 });
 
 it("a link or a demonstration only shows a goal, and a damaged link starts afresh", async () => {

@@ -9,10 +9,11 @@ import { type Arrow, type Frame, laneId } from "../../tools/lesson-engine/frame.
 import { figureWords } from "../../tools/lesson-engine/frame-words.ts";
 import type { Position } from "../playground/lay-out-ring.ts";
 import { discOf, drawStepRing, layOutRing } from "./draw-step-ring.ts";
-import { pagePalette, SvgOf, useWidth } from "./drawing-view.tsx";
+import { SvgOf, useWidth } from "./drawing-view.tsx";
 import type { WalkProps } from "./lesson-controls.tsx";
 import type { LessonWalk } from "./lesson-walk.ts";
 import { lightUp, namedBy } from "./light-up.ts";
+import { pagePalette } from "./page-palette.ts";
 import type { StepPlayer } from "./step-player.ts";
 import { TaskSpots } from "./task-view.tsx";
 

@@ -3,8 +3,8 @@ import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import type { OperationBar, PointOrder, PointsDrill } from "../../tools/lesson-engine/practice.ts";
 import { Button } from "../page/controls.tsx";
-import { pagePalette } from "./drawing-view.tsx";
 import type { WalkProps } from "./lesson-controls.tsx";
+import { pagePalette } from "./page-palette.ts";
 
 /** A slider has this many steps between two calls or returns. All positions here count such steps. */
 const steps = 20;

@@ -9,8 +9,9 @@ import type { Drill, EventPair } from "../../tools/lesson-engine/practice.ts";
 import type { Tone } from "../../tools/simulator/index.ts";
 import { type Shape, shape } from "../../tools/trace/svg/markup.ts";
 import { Button } from "../page/controls.tsx";
-import { pagePalette, SvgOf, useWidth } from "./drawing-view.tsx";
+import { SvgOf, useWidth } from "./drawing-view.tsx";
 import type { WalkProps } from "./lesson-controls.tsx";
+import { pagePalette } from "./page-palette.ts";
 
 interface PracticeProps<Kind extends Drill["kind"] = Drill["kind"]> extends WalkProps {
   readonly figure: Figure;

@@ -26,6 +26,8 @@ it.each<[string, object]>([
     "#lesson/rpc/2/big",
     { kind: "lesson", id: "rpc", step: "2", mode: "page", mistake: expect.stringContaining('"big"') },
   ],
+  ["#exercises", { kind: "exercise", name: "" }],
+  ["#exercise/raft", { kind: "exercise", name: "raft" }],
   ["#glossary", { kind: "glossary", term: "" }],
   ["#glossary/vector%20clock", { kind: "glossary", term: "vector clock" }],
   ["#q1%3Aabc", { kind: "run", link: "q1:abc" }],

@@ -7,7 +7,7 @@ import { type Box, type Drawing, squareAt, text, widthOf } from "../../tools/les
 import { laneId } from "../../tools/lesson-engine/frame.ts";
 import type { Beat, Clip, LaneState } from "../../tools/lesson-engine/playground/clip.ts";
 import { type Shape, shape } from "../../tools/trace/svg/markup.ts";
-import { pagePalette as palette } from "../lesson/drawing-view.tsx";
+import { pagePalette as palette } from "../lesson/page-palette.ts";
 import { areasOf, type Backdrop } from "./draw-scenery.ts";
 import { type Position, pointOn, type Ring } from "./lay-out-ring.ts";
 import type { Spot, Traveller } from "./stage-motion.ts";

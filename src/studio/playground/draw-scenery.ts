@@ -1,7 +1,7 @@
 /* What lies behind the processes of a cluster: a map, and the frames of its areas. */
 import { type Box, text } from "../../tools/lesson-engine/draw/shapes.ts";
 import { type Shape, shape } from "../../tools/trace/svg/markup.ts";
-import { pagePalette as palette } from "../lesson/drawing-view.tsx";
+import { pagePalette as palette } from "../lesson/page-palette.ts";
 import { type Ring, ringOf } from "./lay-out-ring.ts";
 
 /** A dashed line with round caps draws a run of dots, so a map is one short path. */

@@ -5,7 +5,7 @@ import { layOutScene, type Scene } from "../../tools/lesson-engine/draw/lay-out-
 import { along } from "../../tools/lesson-engine/draw/place-labels.ts";
 import type { Figure } from "../../tools/lesson-engine/index.ts";
 import type { Clip } from "../../tools/lesson-engine/playground/clip.ts";
-import { pagePalette } from "../lesson/drawing-view.tsx";
+import { pagePalette } from "../lesson/page-palette.ts";
 import { drawToken, type StageDrawing, type StageFrame, spotOf } from "./draw-ring.ts";
 import type { Spot, StageMotion } from "./stage-motion.ts";
 

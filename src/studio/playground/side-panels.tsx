@@ -3,7 +3,8 @@ import type { JSX } from "preact";
 import type { Parameters } from "../../tools/checkers/index.ts";
 import type { Setting } from "../../tools/lesson-engine/playground/playground.ts";
 import { viewsBetween } from "../../tools/lesson-engine/views-between.ts";
-import { pagePalette, ViewsDrawing } from "../lesson/drawing-view.tsx";
+import { ViewsDrawing } from "../lesson/drawing-view.tsx";
+import { pagePalette } from "../lesson/page-palette.ts";
 import { Check, Choice } from "../page/controls.tsx";
 import type { PlayProps } from "./stage.tsx";
 

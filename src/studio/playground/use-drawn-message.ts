@@ -3,7 +3,7 @@ import type { HTMLAttributes, TargetedPointerEvent } from "preact";
 import { drawLine } from "../../tools/lesson-engine/draw/draw-sketch.ts";
 import type { Offer } from "../../tools/lesson-engine/playground/clip.ts";
 import type { Shape } from "../../tools/trace/svg/markup.ts";
-import { pagePalette } from "../lesson/drawing-view.tsx";
+import { pagePalette } from "../lesson/page-palette.ts";
 import type { StageDrawing } from "./draw-ring.ts";
 import type { PlaygroundStore } from "./playground-store.ts";
 

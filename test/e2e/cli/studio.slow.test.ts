@@ -188,10 +188,16 @@ describe("quorate studio --exercises", () => {
     ]);
   });
 
-  it("refuses a file that imports a module of Node", () => {
+  it("refuses a file that imports a module of Node", async () => {
     const text = `import "node:os"; import { findExercise } from "quorate"; export default findExercise("vector-clocks");`;
     const folder = folderWith({ "own.ts": text });
-    const finished = quorate(["studio", "--out", join(folder, "site"), "--exercises", join(folder, "own.ts")]);
+    const finished = await quorateHere([
+      "studio",
+      "--out",
+      join(folder, "site"),
+      "--exercises",
+      join(folder, "own.ts"),
+    ]);
     expect(finished).toMatchObject({ status: 64, stderr: expect.stringContaining("node:os") });
   });
 });
@@ -240,9 +246,14 @@ describe("quorate studio --lessons", () => {
       changed('{ kind: "drop", to: "p2" },', "", examplePlayground),
       /goal disagree: the solution misses its goal/,
     ],
-  ])("refuses a file with %s, and writes nothing", (_, text, sentence) => {
+  ])("refuses a file with %s, and writes nothing", async (_, text, sentence) => {
     const folder = folderWith({ "crash.lesson.ts": exampleLesson, "my.lesson.ts": text });
-    const { status, stderr } = quorate(["studio", "--out", join(folder, "site"), join(folder, "my.lesson.ts")]);
+    const { status, stderr } = await quorateHere([
+      "studio",
+      "--out",
+      join(folder, "site"),
+      join(folder, "my.lesson.ts"),
+    ]);
     expect([status, stderr.replace(/\s+/g, " ")]).toEqual([64, expect.stringMatching(sentence)]);
     expect(namesIn(folder)).toEqual(["crash.lesson.ts", "my.lesson.ts"]);
   });

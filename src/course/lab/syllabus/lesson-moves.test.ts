@@ -1,8 +1,12 @@
 import { describe, expect, it } from "vitest";
+import { property } from "../../../tools/checkers/index.ts";
 import {
   allArrive,
+  alsoChecking,
   arrives,
+  arrivesAgain,
   at,
+  byStudent,
   calls,
   crashes,
   cutsOff,
@@ -17,12 +21,13 @@ import {
   type Move,
   starts,
   summary,
+  type Task,
   together,
 } from "../../../tools/lesson-engine/index.ts";
 import { bestEffortScenario } from "../../textbook/broadcast/reliable/best-effort.scenario.ts";
 import { perfectDetectorScenario } from "../../textbook/detectors/perfect-detector.scenario.ts";
 import { findScenario } from "../index.ts";
-import { showLesson } from "./show-lesson.ts";
+import { showLesson, showSteps } from "./show-lesson.ts";
 
 const broadcast = calls("p0", "broadcast", "hi");
 const lessonOf = (moves: readonly Move[], model: Lesson["model"], step: Partial<LessonStep> = {}): Lesson => ({
@@ -166,5 +171,120 @@ describe("a liveness property", () => {
 
   it("holds once it is met", () => {
     expect(expecting("holds", [broadcast, summary("the rest", drains())])().verdict?.outcome).toBe("holds");
+  });
+});
+
+it("a loss may name several receivers", () => {
+  expect(fates([broadcast, crashes("p0"), loses("p0", ["p1", "p2"])], reliable)).toEqual(["1 lost", "2 lost"]);
+});
+
+describe("a move of the student", () => {
+  const task = { text: "Do it.", hint: "Look again." };
+  const wrong = "This step needs another move. Look again.";
+  const sent = [broadcast, arrives("p0", "p1")];
+  /** Each act of the step's first task, as `target: button: answer`. The right ones have no answer. */
+  const actsOf = (...moves: readonly Move[]): readonly string[] =>
+    frameOf(moves, {}).tasks[0]!.targets.flatMap(({ name, acts }) =>
+      acts.map(({ text, answer }) => `${name.replace(/^“.*” /, "")}: ${text}: ${answer}`),
+    );
+  const rightOf = (...moves: readonly Move[]) => actsOf(...moves).filter((line) => line.endsWith(": "));
+  const running =
+    (...moves: readonly Move[]) =>
+    () =>
+      frameOf(moves, {});
+
+  it.each<[string, readonly Move[], readonly string[]]>([
+    ["a delivery", [broadcast, byStudent(arrives("p0", "p1"), task)], ["from p0 to p1: Deliver now: "]],
+    ["a loss", [broadcast, byStudent(loses("p0", "p2"), task)], ["from p0 to p2: Drop: "]],
+    ["a partition", [broadcast, byStudent(cutsOff("p1"), task)], ["p1: Cut off: "]],
+    ["the end of a partition", [cutsOff("p1"), byStudent(heals(), task)], ["p1: Reconnect: "]],
+    ["a request", [byStudent(broadcast, { ...task, button: "Say hi" })], ["p0: Say hi: "]],
+    ["several parts", [byStudent(together(crashes("p1"), crashes("p2")), task)], ["p1: Crash: ", "p2: Crash: "]],
+  ])("is right only as the script has it: %s", (_what, moves, right) => {
+    expect(rightOf(...moves)).toEqual(right);
+  });
+
+  it("gets the reply for its verb and lane, else the one for its verb, else the hint", () => {
+    const replies = { crash: "A.", "crash p1": "B.", "drop to p2": "C.", "deliver from p0": "D." };
+    expect(actsOf(broadcast, byStudent(cutsOff("p1"), { ...task, replies }))).toEqual(
+      expect.arrayContaining([
+        "p0: Crash: A.",
+        "p1: Crash: B.",
+        "from p0 to p2: Drop: C.",
+        "from p0 to p1: Deliver now: D.",
+        `from p0 to p1: Drop: ${wrong}`,
+      ]),
+    );
+  });
+
+  it("has its button at another lane too, if a reply is about that request", () => {
+    const acts = actsOf(byStudent(broadcast, { ...task, button: "Say hi", replies: { "request p1": "Not p1." } }));
+    expect(acts.filter((line) => line.includes("Say hi"))).toEqual(["p0: Say hi: ", "p1: Say hi: Not p1."]);
+  });
+
+  it("has its button at the lane `at`, and then offers only the messages that a reply is about", () => {
+    const messagesWith = (fields: Partial<Task>) => {
+      const acts = actsOf(
+        broadcast,
+        byStudent(crashes("p0"), { ...task, at: "p2", button: "Pull the plug", ...fields }),
+      );
+      expect(acts.filter((line) => line.endsWith(": "))).toEqual(["p2: Pull the plug: "]);
+      return acts.filter((line) => line.startsWith("from"));
+    };
+    expect(messagesWith({})).toEqual([]);
+    expect(messagesWith({ replies: { "drop to p1": "No." } })).toEqual([
+      `from p0 to p1: Deliver now: ${wrong}`,
+      "from p0 to p1: Drop: No.",
+    ]);
+  });
+
+  it.each([arrivesAgain("p0", "p1"), injects({ kind: "pause", node: 1 }, 5)])("needs `at` and `button`: %#", (move) => {
+    for (const fields of [{}, { at: "p1" }, { button: "Go" }])
+      expect(running(...sent, byStudent(move, { ...task, ...fields }))).toThrow("give its task `at` and `button`");
+    expect(rightOf(...sent, byStudent(move, { ...task, at: "p1", button: "Go" }))).toEqual(["p1: Go: "]);
+  });
+
+  it("just happens inside a summary, goes around `together` and `at`, and can't be in a step with a game", () => {
+    const crash = byStudent(crashes("p0"), task);
+    expect(frameOf([broadcast, summary("p0 crashes", crash)], {}).tasks).toEqual([]);
+    expect(() => together(crash)).toThrow("`byStudent` goes around");
+    expect(() => at(5, crash)).toThrow("`byStudent` goes around");
+    const game = { turn: () => null, goal: "holds", won: "", lost: "", solution: [] } as const;
+    expect(() => frameOf([broadcast, crash], {}, { game })).toThrow("a step with a game can't have moves");
+  });
+});
+
+describe("the steps of a lesson", () => {
+  const step: LessonStep = { part: "watch", title: "", caption: "", moves: [] };
+  const idsOf = (...steps: readonly LessonStep[]) =>
+    showSteps({ ...lessonOf([], {}), runs: [{ steps }] }, () => "").frames.map(({ id }) => id);
+
+  it("are numbered from 1, also if a step is used twice, or one with an id is inserted", () => {
+    expect(idsOf(step, { ...step, id: "new" }, step)).toEqual(["1", "new", "2"]);
+    expect(() => idsOf({ ...step, id: "play" })).toThrow('the step id "play" is taken');
+  });
+
+  it("are at most 200", () => {
+    expect(idsOf(...Array(200).fill(step))).toHaveLength(200);
+    expect(() => idsOf(...Array(201).fill(step))).toThrow("more than 200 steps");
+  });
+
+  it("take a millisecond for each move, and deliver not even a message to its own sender", () => {
+    const { figure } = frameOf([broadcast, arrives("p0", "p1"), arrives("p0", "p0"), arrives("p0", "p2")], reliable);
+    expect(figure.times.map(({ text }) => text)).toEqual(["1", "2", "3", "4"]);
+  });
+
+  it("may violate another property only in a run with a condition or a bug", () => {
+    const silence = property<object>({
+      id: "Silence",
+      kind: "safety",
+      text: "No process makes a request.",
+      init: () => ({}),
+      on: (_s, { kind, event }, report) => kind === "request" && report.violated("a process does", event),
+    });
+    const lesson = { ...lessonOf([broadcast], reliable), scenario: alsoChecking(bestEffortScenario, silence) };
+    expect(() => showSteps(lesson, () => "")).toThrow("the run violates Silence");
+    const { frames } = showSteps({ ...lesson, runs: [{ ...lesson.runs[0]!, condition: "p0 speaks" }] }, () => "");
+    expect(frames).toMatchObject([{ condition: "p0 speaks" }]);
   });
 });

@@ -15,9 +15,10 @@ import {
 import { checkPlayground } from "../../../tools/lesson-engine/playground/check-playground.ts";
 import type { Clip, Session } from "../../../tools/lesson-engine/playground/clip.ts";
 import { demonstrate } from "../../../tools/lesson-engine/playground/demonstrate.ts";
+import { eventsMax } from "../../../tools/lesson-engine/playground/live-run.ts";
 import { playClip } from "../../../tools/lesson-engine/playground/play-clip.ts";
 import type { Setting } from "../../../tools/lesson-engine/playground/playground.ts";
-import { parseSession, sessionText } from "../../../tools/lesson-engine/playground/session-link.ts";
+import { actionsMax, parseSession, sessionText } from "../../../tools/lesson-engine/playground/session-link.ts";
 import { bestEffortScenario } from "../../textbook/broadcast/reliable/best-effort.scenario.ts";
 import { lessons } from "./lessons.ts";
 import { playgroundOf } from "./show-lesson.ts";
@@ -191,6 +192,36 @@ describe("a goal", () => {
     );
   });
 
+  it("has its recap of this run once it is reached", () => {
+    const recap: Goal["recap"] = ({ events }) => `You crashed p${events.find(({ kind }) => kind === "crash")!.node}.`;
+    const judgementAfter = (...opening: readonly Deed[]) => {
+      const venue = venueOf({ model: reliable }, { ...blocked([]), recap, opening });
+      return playClip(venue, { ...fresh, goal: "block" }, 0, true).judgement;
+    };
+    expect(judgementAfter(...half)).toMatchObject({
+      isReached: false,
+      recap: "",
+      properties: [{ outcome: "pending" }],
+    });
+    expect(judgementAfter(...half, { kind: "drop" })).toMatchObject({ isReached: true, recap: "You crashed p0." });
+  });
+
+  it("adds its bans to those of the run, and locks the settings that it does not unlock", () => {
+    const goal = { ...blocked([]), bans: [{ verbs: ["crash"], at: ["p1"], reason: "No." }], unlocks: ["a"] } as const;
+    const venue = venueOf({ bans: [{ verbs: ["cut off"], reason: "No." }] }, goal);
+    const settings = ["a", "b"].map((name): Setting => ({ kind: "choice", name, text: "", options: ["x", "y"] }));
+    const lanesOf = (session: Partial<Session>) =>
+      playClip(
+        { ...venue, playground: { ...venue.playground, settings } },
+        { ...fresh, ...session },
+        0,
+        true,
+      ).beats[0]!.lanes.map(refusals);
+    expect(lanesOf({ goal: "block", values: { a: "y" } })).toEqual([["cut off"], ["crash", "cut off"], ["cut off"]]);
+    expect(lanesOf({ values: { b: "y" } })).toEqual([["cut off"], ["cut off"], ["cut off"]]);
+    expect(() => lanesOf({ goal: "block", values: { b: "y" } })).toThrow('does not allow a change of "b"');
+  });
+
   it.each<[string, Partial<Goal>, string]>([
     ["a misspelt field", { brakes: "RB4" } as Partial<Goal>, 'the field "brakes" is unknown. Use breaks'],
     ["an unknown property", { breaks: "RB9" }, "no property RB9"],
@@ -216,6 +247,21 @@ describe("a goal", () => {
   ])("with %s is refused", (_what, goal, sentence) => {
     expect(() => checkPlayground(venueOf({ model: reliable }, { id: "block", ...texts, ...goal }))).toThrow(sentence);
   });
+});
+
+it("the default playground has the lesson's requests and timers, a switch for each bug, and its first violation as the goal", () => {
+  const { playground: _, ...paxos } = lessons.find(({ id }) => id === "paxos")!;
+  const runs = paxos.runs.filter(({ scenario }) => scenario === undefined);
+  const { settings, goals, run } = playgroundOf({ ...paxos, runs })!.playground;
+  const bugs = [...new Set(runs.flatMap(({ bug }) => bug ?? []))];
+  expect(bugs).not.toEqual([]);
+  expect(settings!.flatMap((one) => (one.kind === "rule" ? one.bug : []))).toEqual(bugs);
+  const broken = runs.find(({ steps }) => steps.some(({ verdict }) => verdict === "violated"))!;
+  expect(goals).toMatchObject([{ breaks: "C4", settings: { [broken.bug!]: false } }]);
+  const { requests, timers } = run({});
+  expect(requests!.map(({ text }) => text)).toContain('proposer A: propose("cat")');
+  expect(timers!.map(({ name }) => name)).toContain("proposer.retry");
+  expect(playgroundOf({ ...paxos, playground: false })).toBeUndefined();
 });
 
 describe("a playground is refused", () => {
@@ -286,6 +332,7 @@ describe("a run that never ends", () => {
   it("stops with a sentence if it floods, goes on forever, or loops within an instant", () => {
     expect(endOf(2).limit).toContain("More than 150 messages");
     expect(endOf(1).limit).toContain("as long as a playground allows");
+    expect([eventsMax, actionsMax]).toEqual([20_000, 500]);
     expect(endOf(1, { message: () => null }).limit).toContain("as long as a playground allows");
   });
 });
