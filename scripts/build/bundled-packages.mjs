@@ -26,6 +26,8 @@ const bundledPackages = [
   "marked",
   "style-mod",
   "w3c-keyname",
+  // The page and the command share the search of the course.
+  "minisearch",
   // These consist of many small files, which would slow the start of a command or a replica.
   "commander",
   "long",
@@ -43,7 +45,11 @@ const fontPackage = "@fontsource-variable/inter";
 /** The package with the code of "typescript", which is part of the editor's language worker. */
 export const compilerPackage = "@typescript/old";
 
-const licenceFiles = { [compilerPackage]: ["LICENSE.txt", "ThirdPartyNoticeText.txt"], "esbuild-wasm": ["LICENSE.md"] };
+const licenceFiles = {
+  [compilerPackage]: ["LICENSE.txt", "ThirdPartyNoticeText.txt"],
+  "esbuild-wasm": ["LICENSE.md"],
+  minisearch: ["LICENSE.txt"],
+};
 
 const licenceOf = (name) =>
   (licenceFiles[name] ?? ["LICENSE"])

@@ -10,15 +10,12 @@ const plain = (text: string): string => text.replace(/[\\`*_[\]<>|]/g, "\\$&");
 
 const lessonPage = (lesson: Lesson): string => {
   const { id, number, title, problem, rule, keywords, steps } = textOf(lesson);
-  const goals = lesson.playground ? lesson.playground.goals : [];
   return [
     `# Lesson ${number}: ${plain(title)} {#lesson}`,
     `${plain(problem)} ${plain(rule)}`,
     `Topics: ${plain([...new Set(keywords)].join(", "))}.`,
     `<a href="../studio/#lesson/${id}" target="_self">Open the lesson</a>`,
     ...steps.flatMap((step) => [`## ${plain(step.title)} {#${step.id}}`, plain(step.caption)]),
-    "## The playground {#play}",
-    goals.map((goal) => `- ${plain(goal.title)}. ${plain(goal.text)}`).join("\n"),
   ].join("\n\n");
 };
 

@@ -50,7 +50,7 @@ function proseCells(markdown) {
 
 export default {
   title: "quorate",
-  description: "Fault-tolerant services in TypeScript",
+  description: "Learn, test and run distributed systems in TypeScript",
   base: placeholderBase,
   head: [["link", { rel: "icon", href: "data:," }]],
   // broken-links.mjs checks the finished site, including anchors.

@@ -1,6 +1,7 @@
-// The site's full-text search. VitePress sends the functions in `miniSearch` to the browser as text, so they can use
-// nothing else from this file.
+// The site's full-text search. It reads words as the search of the course does. VitePress sends the functions in
+// `miniSearch` to the browser as text, so they can use nothing else from their files.
 import { slug } from "github-slugger";
+import { termsOf, wordsOf } from "../../src/course/search/search-words.ts";
 
 /**
  * Gives an id to each paragraph that begins with a bold term, as in the glossary, so that a search result can lead to it.
@@ -40,16 +41,6 @@ function searchedHtml(text, env, markdown) {
   return html.replace(/<p id="([^"]+)"><strong>(.*?)\.?<\/strong>/g, '<h6>$2 <a href="#$1"></a></h6><p>');
 }
 
-/** As the default, except that a figure of a paper is one word with its number. */
-const tokenize = (text) => text.replace(/\b(figure)\s+(\d+)/gi, "$1$2").split(/[\n\r\p{Z}\p{P}]+/u);
-
-/** Drops words without meaning, and treats a plural like its singular. */
-const processTerm = (term) => {
-  const word = term.toLowerCase();
-  if (/^(an?|the|of|to|in|is|are|do|does|how|what|i|my|and|between)$/.test(word)) return null;
-  return word.replace(/(?<=\w\w[^s])s$/, "");
-};
-
 /** Ranks the glossary first, then the lessons, then the guides, then pages for contributors, then generated pages. */
 const boostDocument = (id) => {
   if (/\/glossary\./.test(id)) return 2;
@@ -63,7 +54,7 @@ export const search = {
   options: {
     detailedView: true,
     miniSearch: {
-      options: { tokenize, processTerm },
+      options: { tokenize: wordsOf, processTerm: termsOf },
       searchOptions: { combineWith: "AND", fuzzy: 0.1, boostDocument },
     },
     _render: searchedHtml,

@@ -256,11 +256,11 @@ export const course = {
     refuses: "test/e2e/cli/lab.slow.test.ts: help for an unknown command",
   },
   "quorate lab": {
-    sources: ["src/cli/commands/learn/lab/", "src/course/lab/syllabus/"],
+    sources: ["src/cli/commands/learn/lab/", "src/course/search/"],
     works: [
       "test/e2e/cli/lab.slow.test.ts: quorate lab",
       "test/e2e/cli/transcripts.slow.test.ts: the transcript of lab",
-      "src/course/lab/syllabus/find-in-course.test.ts",
+      "src/course/search/find-in-course.test.ts",
     ],
     refuses: "test/repository/lab-pages.test.ts: the check detects a missing scenario",
   },

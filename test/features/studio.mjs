@@ -176,6 +176,7 @@ export const studio = {
       "the front page leads to the manual",
       "the course's page opens a lesson",
       "the search of a lesson is the site's",
+      "finds the lessons that the site's search puts first",
       "share their dark switch",
     ),
     refuses: "test/web/site.test.ts: broken links and anchors fail the build",

@@ -160,9 +160,10 @@ describe("folder dependencies", () => {
     "course/lab": lab,
     "course/grading": [...searches, "service/consensus", "course/textbook"],
     "course/bundler": lab,
+    "course/search": lab,
     "course/hand-ins": [...pure, ...tools, "course/bundler"],
-    studio: [...pure, "tools/searches", "course/bundler"],
-    cli: [...pure, ...service, ...tools, "programs", "course/bundler", "course/hand-ins"],
+    studio: [...pure, "tools/searches", "course/bundler", "course/search"],
+    cli: [...pure, ...service, ...tools, "programs", "course/bundler", "course/hand-ins", "course/search"],
     entries: [...lab, ...service, ...tools, "programs"],
   };
   const projects = Object.keys(allowed);

@@ -11,6 +11,7 @@ import { gzipSync } from "node:zlib";
 import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
 import { scenarios } from "../../dist/entries/scenarios.js";
 import { lessons } from "../../src/course/lab/syllabus/lessons.ts";
+import { findInCourse } from "../../src/course/search/find-in-course.ts";
 import { click, hashOf, idle, open, replayedHash } from "./browser.ts";
 
 const types: Record<string, string> = {
@@ -112,7 +113,7 @@ it("the front page leads to the manual, to a source file, to the studio and back
   await follow("Course");
   await page.locator(".cover").waitFor();
   await follow("quorate");
-  await title("Fault-tolerant services");
+  await title("distributed systems");
   expect([page.url(), ...missing]).toEqual([pageUrl("")]);
 });
 
@@ -142,6 +143,19 @@ it("the search of a lesson is the site's, and leads to a step", async () => {
   await page.locator('.results > li:first-child .result[href*="/lessons/raft-safety.html"]').click();
   await page.locator("main[data-step]").waitFor();
   expect(page.url()).toContain(pageUrl("studio/#lesson/raft-safety"));
+});
+
+it("`quorate lab` finds the lessons that the site's search puts first", async () => {
+  const page = await open(pageUrl("?search"));
+  for (const words of ["figure 8", "synchronisation", "election timers", "high term", "stale reads", "tombstone"]) {
+    await page.getByRole("searchbox").fill("");
+    await page.locator(".result").first().waitFor({ state: "detached" });
+    await page.getByRole("searchbox").fill(words);
+    const link = await page.locator('.result[href*="/lessons/"]').first().getAttribute("href");
+    const { lessons: whole, steps } = findInCourse(words);
+    const found = [...whole, ...steps.map(({ lesson }) => lesson)].map(({ id }) => id);
+    expect(found, words).toContain(/lessons\/([\w-]+)/.exec(link!)![1]);
+  }
 });
 
 it("a lesson leads to its exercise", async () => {

@@ -3,9 +3,9 @@ import { describeStep, modelsAround } from "../../course/lab/catalog/claimed-mod
 import { timedExamples } from "../../course/lab/examples/all-examples.ts";
 import { findScenario } from "../../course/lab/index.ts";
 import { scenariosByChapter } from "../../course/lab/syllabus/chapters.ts";
-import { type Found, findInCourse } from "../../course/lab/syllabus/find-in-course.ts";
 import type { Concept } from "../../course/lab/syllabus/index.ts";
 import type { LessonText } from "../../course/lab/syllabus/lesson-text.ts";
+import { type Found, findInCourse } from "../../course/search/find-in-course.ts";
 import type { SystemModel } from "../../model/index.ts";
 import type { Lesson } from "../../tools/lesson-engine/index.ts";
 import { exampleTitle } from "../../tools/reports/examples/run-example.ts";

@@ -15,10 +15,25 @@ export interface LessonText extends Pick<Lesson, "id" | "number" | "title" | "pr
   readonly steps: readonly StepText[];
 }
 
-export const textOf = ({ id, number, title, problem, rule, keywords = [], terms = [], runs }: Lesson): LessonText => {
+const playgroundText = ({ playground }: Lesson): readonly StepText[] => {
+  const goals = playground ? playground.goals : [];
+  const caption = goals.map(({ title, text }) => `${title}. ${text}`).join(" ");
+  return goals.length === 0 ? [] : [{ id: "play", title: "The playground", caption }];
+};
+
+export const textOf = (lesson: Lesson): LessonText => {
+  const { id, number, title, problem, rule, keywords = [], terms = [], runs } = lesson;
   const ids = stepIdsOf({ runs });
   const steps = runs
     .flatMap((run) => run.steps)
     .map((step, at) => ({ id: ids[at]!, title: step.title, caption: plainCaption(step.caption) }));
-  return { id, number, title, problem, rule, keywords: [...keywords, ...terms], steps };
+  return {
+    id,
+    number,
+    title,
+    problem,
+    rule,
+    keywords: [...keywords, ...terms],
+    steps: [...steps, ...playgroundText(lesson)],
+  };
 };

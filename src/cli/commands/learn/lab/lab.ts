@@ -1,8 +1,8 @@
 import type { Command } from "commander";
 import { findScenario, scenarios } from "../../../../course/lab/index.ts";
-import { type Found, findInCourse } from "../../../../course/lab/syllabus/find-in-course.ts";
 import type { Concept } from "../../../../course/lab/syllabus/index.ts";
 import { lessons } from "../../../../course/lab/syllabus/lessons.ts";
+import { type Found, findInCourse } from "../../../../course/search/find-in-course.ts";
 import { quoteBack } from "../../../../model/text/nearest.ts";
 import { usage } from "../../../../tools/errors/cli-error.ts";
 import type { Lesson } from "../../../../tools/lesson-engine/index.ts";

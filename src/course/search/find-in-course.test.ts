@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
-import type { Scenario } from "../../../tools/simulator/index.ts";
-import { scenarios } from "../index.ts";
+import type { Scenario } from "../../tools/simulator/index.ts";
+import { scenarios } from "../lab/index.ts";
+import { glossary } from "../lab/syllabus/glossary.ts";
+import { textOf } from "../lab/syllabus/lesson-text.ts";
+import { lessons } from "../lab/syllabus/lessons.ts";
 import { findInCourse } from "./find-in-course.ts";
-import { glossary } from "./glossary.ts";
-import { textOf } from "./lesson-text.ts";
-import { lessons } from "./lessons.ts";
 
 const all = scenarios as unknown as readonly Scenario[];
 const found = (query: string): readonly string[] =>

@@ -1,15 +1,15 @@
-import type { Lesson } from "../../../tools/lesson-engine/index.ts";
-import type { AnyScenario, Scenario } from "../../../tools/simulator/index.ts";
-import { raftExercises, scenarios } from "../index.ts";
-import { findDefinitions, glossaryNamesIn, type Name } from "./find-definitions.ts";
-import { entryOf, glossary } from "./glossary.ts";
-import type { GlossaryEntry } from "./glossary-entry.ts";
-import { type Concept, course } from "./index.ts";
-import { type LessonText, type StepText, textOf } from "./lesson-text.ts";
-import { lessons } from "./lessons.ts";
-import { RankedSearch, type SearchEntry, type WeightedText } from "./ranked-search.ts";
-import { termsOf, type Vocabulary, vocabularyOf } from "./search-terms.ts";
-import { plainWords, typosIn } from "./search-words.ts";
+import type { Lesson } from "../../tools/lesson-engine/index.ts";
+import type { AnyScenario, Scenario } from "../../tools/simulator/index.ts";
+import { raftExercises, scenarios } from "../lab/index.ts";
+import { entryOf, glossary } from "../lab/syllabus/glossary.ts";
+import type { GlossaryEntry } from "../lab/syllabus/glossary-entry.ts";
+import { type Concept, course } from "../lab/syllabus/index.ts";
+import { type LessonText, type StepText, textOf } from "../lab/syllabus/lesson-text.ts";
+import { lessons } from "../lab/syllabus/lessons.ts";
+import { findDefinitions } from "./find-definitions.ts";
+import { wordsOf } from "./search-words.ts";
+import { type Match, type SearchEntry, TextIndex, type WeightedText } from "./text-index.ts";
+import { nearestTo } from "./typos.ts";
 
 /** A step whose title or caption has all the words of a query. */
 export interface FoundStep extends StepText {
@@ -35,7 +35,11 @@ type Hit =
   | { readonly kind: "own"; readonly lesson: LessonText }
   | { readonly kind: "lesson"; readonly lesson: Lesson }
   | { readonly kind: "scenario"; readonly scenario: AnyScenario }
-  | { readonly kind: "concept"; readonly concept: Concept };
+  | { readonly kind: "concept"; readonly concept: Concept }
+  | { readonly kind: "step"; readonly step: FoundStep }
+  | { readonly kind: "glossary" };
+
+const plainWords = (text: string): string => wordsOf(text).join(" ");
 
 const known = (scenario: AnyScenario): Scenario => scenario as unknown as Scenario;
 const idOf = (scenario: AnyScenario): string => known(scenario).id;
@@ -61,7 +65,7 @@ const weights = { name: 1, keyword: 0.85, synonym: 0.7, id: 0.7, subtitle: 0.5, 
  * Scales the weight of a concept's texts for all its scenarios but the first. The first scenario introduces the
  * concept, whereas the others build on it or belong to another concept.
  */
-const laterShare = 0.85;
+const laterShare = 0.75;
 /**
  * Scales the weight of scenarios that the course doesn't list. They are variants, and repeat the title of a listed
  * scenario.
@@ -122,9 +126,9 @@ const lessonEntry = (lesson: Lesson): SearchEntry<Hit> => ({
   ],
 });
 
-const stepEntries = ({ id, title, steps }: LessonText): readonly SearchEntry<FoundStep>[] =>
+const stepEntries = ({ id, title, steps }: LessonText): readonly SearchEntry<Hit>[] =>
   steps.map((step) => ({
-    item: { ...step, lesson: { id, title } },
+    item: { kind: "step", step: { ...step, lesson: { id, title } } },
     texts: [
       [step.title, weights.subtitle],
       [step.caption, weights.description],
@@ -140,31 +144,28 @@ const topicEntries = (own: readonly LessonText[]): readonly SearchEntry<Hit>[] =
     .map((concept): SearchEntry<Hit> => ({ item: { kind: "concept", concept }, texts: conceptTexts(concept) })),
 ];
 
-/** Steps are ranked among themselves, since a caption could never compete with a title. */
 interface Index {
   /** The lecturer's lessons that it includes, as JSON. */
   readonly own: string;
-  readonly vocabulary: Vocabulary;
-  readonly names: readonly Name[];
-  readonly topics: RankedSearch<Hit>;
-  readonly steps: RankedSearch<FoundStep>;
+  readonly texts: TextIndex<Hit>;
 }
 
 const indexWith = (own: readonly LessonText[]): Index => {
-  const [topics, steps] = [topicEntries(own), [...own, ...lessons.map(textOf)].flatMap(stepEntries)];
-  const written = [...topics, ...steps].flatMap(({ texts }) => texts.map(([text]) => text));
-  const vocabulary = vocabularyOf([...written, ...glossary.flatMap(({ names }) => names)]);
-  return {
-    own: JSON.stringify(own),
-    vocabulary,
-    names: glossaryNamesIn(vocabulary),
-    topics: new RankedSearch(topics, vocabulary),
-    steps: new RankedSearch(steps, vocabulary),
-  };
+  const steps = [...own, ...lessons.map(textOf)].flatMap(stepEntries);
+  // The glossary's names are no results, but a misspelled word may mean one of them.
+  const names = glossary.flatMap((entry) => entry.names.map((name): WeightedText => [name, weights.name]));
+  const texts = new TextIndex([...topicEntries(own), ...steps, { item: { kind: "glossary" }, texts: names }]);
+  return { own: JSON.stringify(own), texts };
 };
 
 /** Built on first use. */
 let index: Index | undefined;
+
+/** A match is listed only if its score is at least this share of the best one. */
+const shareOfBestMin = 0.45;
+
+const bestOf = (matches: readonly Match<Hit>[]): readonly Hit[] =>
+  matches.filter(({ score }) => score >= shareOfBestMin * matches[0]!.score).map(({ item }) => item);
 
 const stepsMax = 4;
 
@@ -181,17 +182,16 @@ const inFolder = (query: string): readonly AnyScenario[] => {
 /** The scenarios whose ids are nearest to a query, which may have a typo. */
 const withId = (query: string): readonly AnyScenario[] => {
   const all = [...scenarios, ...raftExercises];
-  const typos = all.map((one) => typosIn(plainWords(query), plainWords(idOf(one))) ?? Infinity);
-  const fewest = Math.min(...typos);
-  return all.filter((_, at) => fewest < Infinity && typos[at] === fewest);
+  const nearest = nearestTo(plainWords(query), all.map(idOf).map(plainWords));
+  return all.filter((one) => nearest.includes(plainWords(idOf(one))));
 };
 
 /** The lessons that a query names outright: `lessons`, `lesson 9`, `lesson/paxos`. */
 const namedLessons = (query: string): readonly Lesson[] => {
   const plain = plainWords(query);
-  if (plain === "lesson" || plain === "lessons") return lessons;
+  if (plain === "lesson") return lessons;
   const isNamed = ({ id, number }: Lesson): boolean =>
-    plain === `lesson ${number}` || query.trim().toLowerCase() === `lesson/${id}`;
+    plain === plainWords(`lesson ${number}`) || query.trim().toLowerCase() === `lesson/${id}`;
   return lessons.filter(isNamed);
 };
 
@@ -216,17 +216,24 @@ export const findInCourse = (query: string, own: readonly LessonText[] = []): Fo
   const named = !query.includes("/") ? [] : folder.length > 0 ? folder : withId(query);
   if (named.length > 0) return { ...nothing, scenarios: named };
   if (index?.own !== JSON.stringify(own)) index = indexWith(own);
-  const terms = termsOf(query, index.vocabulary);
-  const { entries: definitions, isOneTerm } = findDefinitions(terms, index.names);
-  const items = index.topics.find(terms, isOneTerm ? "all words" : "some words");
+  const words = index.texts.read(query);
+  const { entries: definitions, isOneTerm } = findDefinitions(words);
+  const matches = index.texts.find(words);
+  const isTopic = ({ item, hasAllWords }: Match<Hit>): boolean =>
+    item.kind !== "step" && item.kind !== "glossary" && (hasAllWords || !isOneTerm);
+  const items = bestOf(matches.filter(isTopic));
+  // Steps are ranked among themselves, since a caption could never compete with a title.
+  const steps = bestOf(matches.filter(({ item, hasAllWords }) => item.kind === "step" && hasAllWords));
   const ranked = items.flatMap((hit) => (hit.kind === "scenario" ? [hit.scenario] : []));
   return {
     definitions,
     ownLessons: items.flatMap((hit) => (hit.kind === "own" ? [hit.lesson] : [])),
     lessons: items.flatMap((hit) => (hit.kind === "lesson" ? [hit.lesson] : [])),
-    steps: bestOfEachLesson(index.steps.find(terms, "all words")),
+    steps: bestOfEachLesson(steps.flatMap((hit) => (hit.kind === "step" ? [hit.step] : []))),
     scenarios: [...new Set([...ranked, ...folder])],
     concepts: items.flatMap((hit) => (hit.kind === "concept" ? [hit.concept] : [])),
-    unknownWords: terms.filter(({ isFiller, meanings }) => !isFiller && meanings.size === 0).map(({ typed }) => typed),
+    unknownWords: words
+      .filter(({ isFiller, meanings }) => !isFiller && meanings.length === 0)
+      .map(({ typed }) => typed),
   };
 };
