@@ -1,16 +1,13 @@
-// `npm run refutations [-- SECONDS]` finds a run for each violation that theory expects in the matrix, and writes the seeds
-// to src/course/lab/catalog/refutations.json. It keeps the seeds that still work, and gives each other cell SECONDS of CPU time.
+// A step of `npm run renew`: finds a run for each violation that theory expects in the matrix, and writes the seeds to
+// src/course/lab/catalog/refutations.json. It keeps the seeds that still work.
 import { writeFileSync } from "node:fs";
 import { type Refutation, refutations, violatedAt } from "../src/course/lab/catalog/refutations.ts";
 import { thrownId } from "../src/tools/checkers/properties/thrown-id.ts";
 import { PropertyError, searchedSource } from "../src/tools/simulator/index.ts";
 import { cpuSeconds } from "./cpu-seconds.ts";
 
-const seconds = Number(process.argv[2] ?? 30);
-if (!(seconds > 0)) {
-  console.error("refutations: give the time for one cell in seconds, as in `npm run refutations -- 30`.");
-  process.exit(64);
-}
+/** The CPU time for one cell. */
+const seconds = Number(process.env["QUORATE_REFUTATION_SECONDS"] ?? 10);
 
 /** A seed without edits outlives changes of the harsh runs, and a stated property says more than an exception. */
 const choosySeconds = 0.3;
@@ -62,8 +59,9 @@ console.log(`refutations: ${cells.length - missing} of ${cells.length} cells hav
 for (const [key, text] of brokenProperties) console.error(`refutations: fix the property: ${key}, ${text}`);
 if (brokenProperties.size > 0) process.exitCode = 1;
 if (missing > 0) {
-  console.error(
-    "Give more time, or list the settings that the others need in src/course/lab/catalog/theory-exceptions.ts.",
-  );
+  console.error(`refutations: theory expects a violation in each model that is one step weaker than a scenario's own.
+For each cell that was not found, add an entry to src/course/lab/catalog/theory-exceptions.ts:
+\`noClaim\` with the reason why no property breaks, or \`needs\` with the settings that break one.
+To search each cell for longer than ${seconds} s, set QUORATE_REFUTATION_SECONDS.`);
   process.exitCode = 1;
 }

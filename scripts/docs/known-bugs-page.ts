@@ -38,7 +38,7 @@ export const knownBugsPage = (place: Place = "repository"): string => {
   );
   return `# Known bugs
 
-*Generated from the lab by \`npm run docs:lab\`. Do not edit.*
+*Generated from the lab by \`npm run renew\`. Do not edit.*
 
 A *known bug* is a deliberate change to one of the lab's protocols. The lab has ${bugs.length} of them.
 \`npx quorate run SCENARIO --bug NAME\` injects a bug, and shows the changed line and a minimal counterexample.

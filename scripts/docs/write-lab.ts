@@ -1,4 +1,4 @@
-// `npm run docs:lab` regenerates these pages, and tests check that they are current:
+// `npm run renew` regenerates these pages, and tests check that they are current:
 // - docs/learn/course.md, from src/course/lab/syllabus;
 // - docs/reference/scenarios.md, from what `quorate lab --json` prints;
 // - docs/reference/known-bugs.md, from the known bugs.

@@ -2,7 +2,7 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { root } from "../build/setup.mjs";
-import { isFast, testFiles } from "./test-files.mjs";
+import { isFast, needsLargeTools, testFiles } from "./test-files.mjs";
 
 const folder = join(root, ".cache", "test-costs");
 const storedFile = join(root, "test", "costs.json");
@@ -18,6 +18,12 @@ export const measuredStageNames = () =>
 export const costsOf = (stage) => JSON.parse(readFileSync(join(folder, `${stage}.json`), "utf8"));
 
 export const storedCosts = () => JSON.parse(readFileSync(storedFile, "utf8"));
+
+/** The slow files that rotate by a guess. */
+export function unmeasuredFiles() {
+  const costs = storedCosts();
+  return testFiles().filter((file) => !isFast(file) && !needsLargeTools(file) && !(file in costs));
+}
 
 /** A test that takes less time is *cheap*. It has no stored cost of its own, and belongs to the core. */
 const listedSecondsMin = 1;

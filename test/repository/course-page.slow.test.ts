@@ -63,7 +63,7 @@ const expectSuccess = async (command: string): Promise<void> => {
 };
 
 describe("docs/learn/course.md", () => {
-  it("the page is up to date (regenerate it with npm run docs:lab)", () => {
+  it("the page is up to date (regenerate it with npm run renew)", () => {
     expect(page).toBe(coursePage());
   });
 

@@ -305,7 +305,7 @@ describe("package gates and scripts", () => {
       readFileSync(report, "utf8").replace("```ts\n", "```ts\n\n// @public\nexport const gone: number;\n"),
     );
     const { status, output } = run(root, "scripts/gates/api.mjs", "--check", `--folder=${folder}`);
-    expect(output).toMatch(/differs from api\/ \(model\): run `npm run api`/);
+    expect(output).toMatch(/differs from api\/ \(model\): run `npm run renew`/);
     expect(status).toBe(1);
   });
 

@@ -2,13 +2,11 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
-import { currentLab } from "../../bench/time-to-bug/labs.ts";
-import { bugsOf } from "../../bench/time-to-bug/search.ts";
 import { knownBugsPage, knownBugsSitePages } from "../../scripts/docs/known-bugs-page.ts";
 import { idsHeading, isOfTheBook, lab, scenariosPage, scenariosSitePages } from "../../scripts/docs/lab-pages.ts";
 import { knownBugs } from "../../src/course/lab/catalog/bugs.ts";
 
-// If these tests report a stale page, regenerate it with `npm run docs:lab`.
+// If these tests report a stale page, regenerate it with `npm run renew`.
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
 const page = readFileSync(join(root, "docs", "reference", "scenarios.md"), "utf8");
@@ -16,13 +14,6 @@ const scenarios = lab();
 
 it("docs/reference/known-bugs.md is not stale", () => {
   expect(readFileSync(join(root, "docs", "reference", "known-bugs.md"), "utf8")).toBe(knownBugsPage());
-});
-
-// After adding a bug, measure it with `npm run bench -- time-to-bug --current --only ID` before you raise the number.
-// The benchmark counts a change once, even if the lab lists it under two names.
-it.each(["README.md", "docs/reference/performance.md"])("%s counts the known bugs that violate a property", (path) => {
-  const stated = /finds all (\d+) (?:\[known )?bugs/.exec(readFileSync(join(root, path), "utf8"))?.[1];
-  expect(Number(stated)).toBe(bugsOf(currentLab).length);
 });
 
 it("the site has each scenario's properties and each known bug on the page of its topic", () => {

@@ -2,9 +2,8 @@ import { spawnSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
 import { cheapPicks } from "../../scripts/test/core.mjs";
-import { storedCosts } from "../../scripts/test/costs.mjs";
+import { storedCosts, unmeasuredFiles } from "../../scripts/test/costs.mjs";
 import { firstSeedOf, roundOf, sliceSecondsMax, slicesOf, slicesPerRound } from "../../scripts/test/rotation.mjs";
-import { isFast, needsLargeTools, testFiles } from "../../scripts/test/test-files.mjs";
 import { rotatingFiles } from "../../scripts/test/test-stages.mjs";
 
 type Slice = { seconds: number; picks: { file: string; pattern?: string }[] };
@@ -76,9 +75,8 @@ describe("the slices", () => {
 });
 
 describe("the stored costs", () => {
-  it("cover every slow file, or `npm run test:measure` is due", () => {
-    const costs = storedCosts();
-    expect(testFiles().filter((file) => !isFast(file) && !needsLargeTools(file) && !(file in costs))).toEqual([]);
+  it("cover every slow file, or `npm run renew` is due", () => {
+    expect(unmeasuredFiles()).toEqual([]);
   });
 
   it("put the cheap tests of a file into the core, unless they add up to much", () => {

@@ -15,7 +15,7 @@ it("a topic has known bugs and examples only for its own scenarios", async () =>
   for (const topic of topics) {
     const { mutants = [], examples = {} } = topic;
     for (const id of [...mutants.map(({ scenario }) => scenario), ...Object.keys(examples)])
-      expect((await loadTopic(id)) === topic, id).toBe(true);
+      expect((await loadTopic(id)) === topic, `${id} is listed in a topic that its id does not name`).toBe(true);
   }
 });
 

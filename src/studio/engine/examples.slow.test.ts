@@ -20,8 +20,9 @@ describe("the first view of a scenario", () => {
       const raw = labels.find((text) => text.length > LABEL_WIDTH + 8 || /[{}…]|undefined|NaN|no field/.test(text));
       const isCrowded =
         messages.count > arrowsMax(id) || messages.count + points.count > arrowsMax(id) + 16 || end > 24;
-      if (captions.length === 0 || isCrowded || raw !== undefined)
-        unreadable.push(`${id}: ${messages.count} arrows, ${points.count} points, ${end} columns, ${raw}`);
+      if (captions.length === 0) unreadable.push(`${id} needs a story: see \`tellingRun\` in CONTRIBUTING.md`);
+      else if (raw !== undefined) unreadable.push(`${id} needs \`labels\` for ${raw}`);
+      else if (isCrowded) unreadable.push(`${id} has ${messages.count} arrows, ${points.count} points, ${end} columns`);
     }
     expect(unreadable).toEqual([]);
   });

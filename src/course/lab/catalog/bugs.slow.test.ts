@@ -37,7 +37,7 @@ describe("known bugs of a scenario", () => {
     expect(new Set(names).size).toBe(names.length);
     expect(
       knownBugs().filter(({ changes }) => changes.length === 0),
-      "run `npm run docs:lab`",
+      "run `npm run renew`",
     ).toEqual([]);
   });
 });

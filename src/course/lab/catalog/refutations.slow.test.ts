@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { refutations, storedSeeds, violatedAt } from "./refutations.ts";
 
-describe("the stored runs of the matrix, which `npm run refutations` finds again", () => {
+describe("the stored runs of the matrix, which `npm run renew` finds again", () => {
   const cells = refutations();
 
   it.each(cells.map((cell) => [cell.key, cell] as const))("%s is violated", (_key, cell) => {

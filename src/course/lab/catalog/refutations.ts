@@ -5,7 +5,7 @@ import type { StoredRun } from "../../../tools/reports/cell.ts";
 import { type AnyScenario, type Prepared, prepare, runOnce, searchedSource } from "../../../tools/simulator/index.ts";
 import { scenarios } from "../index.ts";
 import { modelsAround } from "./claimed-models.ts";
-// Written by `npm run refutations`.
+// Written by `npm run renew`.
 import seeds from "./refutations.json" with { type: "json" };
 import { expectationOf } from "./theory.ts";
 import type { WantedRun } from "./theory-exceptions.ts";
@@ -14,7 +14,7 @@ import type { WantedRun } from "./theory-exceptions.ts";
 export interface Refutation extends WantedRun {
   readonly key: string;
   readonly prepared: Prepared;
-  /** The seed from which a search derives the run. Undefined until `npm run refutations` has found such a seed. */
+  /** The seed from which a search derives the run. Undefined until `npm run renew` has found such a seed. */
   readonly seed: number | undefined;
 }
 
