@@ -58,6 +58,3 @@ export const memoryReason = (what: string): string => `${outOfMemory.message} wh
 
 /** The `reason` of an `unknown` verdict at the time limit. */
 export const timeReason = (what: string): string => `${outOfTime.message} while checking ${what}`;
-
-/** Whether a check was undecided because it reached a limit: of time, memory, steps or work. */
-export const isLimitReason = (reason: string = ""): boolean => /\blimit (?:of \d+ (?:\w+ )?)?exceeded/.test(reason);

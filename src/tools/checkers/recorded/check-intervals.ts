@@ -17,7 +17,7 @@ import { recordOf, type SourcedOperation } from "./object-history.ts";
 import { isQueryCall } from "./observations.ts";
 import type { OperationReporter } from "./operation-reporter.ts";
 import { isAnswered } from "./other-readings.ts";
-import { type RecordedVerdict, undecided } from "./recorded-verdict.ts";
+import { atLimit, type ReadingVerdict, undecided } from "./recorded-verdict.ts";
 import { startOf } from "./start-state.ts";
 import { type Excerpt, sumEvidence } from "./sum-evidence.ts";
 
@@ -100,6 +100,7 @@ const whyNotConverged = (
 interface Outcome {
   readonly culprit?: IntervalCulprit<unknown, unknown> | undefined;
   readonly reason?: string | undefined;
+  readonly isAtLimit?: true;
 }
 
 const checkCounter = (
@@ -186,7 +187,7 @@ const outcomeOf = (
       ? checkSet(operations as readonly SetOperation[], initial as Iterable<Element>, isFinal, deadline)
       : checkCounter(operations as History<ExactCounterInput, Decimal>, initial as Decimal, isFinal, deadline);
   } catch (thrown) {
-    if (isOutOfTime(thrown)) return { reason: timeReason(counted(operations.length, "operation")) };
+    if (isOutOfTime(thrown)) return { reason: timeReason(counted(operations.length, "operation")), isAtLimit: true };
     throw thrown;
   }
 };
@@ -197,7 +198,7 @@ const violatedSums = (
   culprit: IntervalCulprit<unknown, unknown>,
   isFinal: IsSettled | undefined,
   { specification, reporter, expired }: IntervalCheck,
-): RecordedVerdict => {
+): ReadingVerdict => {
   const blamed = culprit.operations as readonly SourcedOperation[];
   // Two reads that contradict each other need no additions.
   if (blamed.length > 1 && blamed.every(({ record }) => isQueryCall(record))) return reporter.violated(culprit);
@@ -223,15 +224,15 @@ export const checkIntervals = (
   history: RecordedHistory,
   operations: readonly SourcedOperation[],
   check: IntervalCheck,
-): RecordedVerdict => {
+): ReadingVerdict => {
   const { specification, isFinalOnly, reporter, expired } = check;
   const initial = specification.init();
   const finals = isFinalOnly ? finalsOf(history) : undefined;
   const isFinal: IsSettled | undefined = finals && ((read) => finals.all.has(recordOf(read)));
-  const { culprit, reason } = outcomeOf(operations, initial, isFinal, new Deadline(expired));
+  const { culprit, reason, isAtLimit } = outcomeOf(operations, initial, isFinal, new Deadline(expired));
   if (culprit !== undefined)
     return typeof initial === "object" ? reporter.violated(culprit) : violatedSums(operations, culprit, isFinal, check);
-  if (reason !== undefined) return undecided(reason);
+  if (reason !== undefined) return isAtLimit ? atLimit(reason) : undecided(reason);
   if (finals?.last.length === 0) return undecided("never exercised: no read was called after the last change");
   const why = finals && whyNotConverged(finals, operations, history);
   if (why !== undefined) return { ...undecided(why), finding: { kind: "not converged" } };

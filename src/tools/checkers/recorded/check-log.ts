@@ -14,6 +14,7 @@ export interface LogResult {
   readonly violation?: LogViolation | undefined;
   /** Why the history is undecided. */
   readonly reason?: string;
+  readonly isAtLimit?: true;
   readonly finding?: RecordedVerdict["finding"];
   readonly notes?: readonly string[];
 }
@@ -194,7 +195,8 @@ export const checkLog = (history: RecordedHistory, expired?: () => boolean): Log
   try {
     return checkAccesses(history, new Deadline(expired));
   } catch (thrown) {
-    if (isOutOfTime(thrown)) return { reason: timeReason(counted(history.operations.length, "operation")) };
+    if (isOutOfTime(thrown))
+      return { reason: timeReason(counted(history.operations.length, "operation")), isAtLimit: true };
     throw thrown;
   }
 };

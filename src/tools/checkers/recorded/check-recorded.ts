@@ -12,7 +12,7 @@ import { isQueryCall, returnsNull } from "./observations.ts";
 import { ObservedKeys } from "./observed-keys.ts";
 import { OperationReporter } from "./operation-reporter.ts";
 import { type Check, doubtsAsTimeouts, readingsOfSums } from "./other-readings.ts";
-import type { RecordedVerdict, ToldOperation } from "./recorded-verdict.ts";
+import type { ReadingVerdict, RecordedVerdict, ToldOperation } from "./recorded-verdict.ts";
 import { supportedVerdict } from "./supported-verdict.ts";
 
 type Operations = readonly SourcedOperation[];
@@ -81,8 +81,8 @@ const partsOf = (history: RecordedHistory): ReadonlyMap<string | number | undefi
 };
 
 /** Checks each key separately and returns the worst verdict. */
-const checkEachKey = (history: RecordedHistory, check: (part: RecordedHistory) => RecordedVerdict): RecordedVerdict => {
-  let unknown: RecordedVerdict | undefined;
+const checkEachKey = (history: RecordedHistory, check: (part: RecordedHistory) => ReadingVerdict): ReadingVerdict => {
+  let unknown: ReadingVerdict | undefined;
   const notes: string[] = [];
   for (const [key, part] of partsOf(history)) {
     const verdict = check(part);
@@ -114,7 +114,7 @@ class ObjectCheck {
     this.#check = check;
   }
 
-  run(recorded: RecordedHistory): RecordedVerdict {
+  run(recorded: RecordedHistory): ReadingVerdict {
     const model = this.#model;
     const { consistency, initial } = this.#check;
     const history = { ...recorded, operations: model.expanded?.(recorded, initial) ?? recorded.operations };
@@ -128,14 +128,14 @@ class ObjectCheck {
     return verdict;
   }
 
-  #withoutOrder(history: RecordedHistory): RecordedVerdict {
+  #withoutOrder(history: RecordedHistory): ReadingVerdict {
     const { initial } = this.#check;
     const culprit = this.#model.findViolation?.(objectOperations(history, this.#model), initial);
     if (culprit === undefined) return { verdict: "holds" };
     return new OperationReporter(history, this.#model.specification(initial)).violated(culprit);
   }
 
-  #checkObject(history: RecordedHistory, model: HistoryModel): RecordedVerdict {
+  #checkObject(history: RecordedHistory, model: HistoryModel): ReadingVerdict {
     const { consistency, initial } = this.#check;
     const operations = objectOperations(history, model, this.callNotes);
     const specification = model.specification(initial);
@@ -210,7 +210,7 @@ export const checkRecorded = (history: RecordedHistory, model: HistoryModel, che
   const options = isText ? { ...check, initial: "" } : check;
   const known = withAbsentAs(history, options.initial);
   const first = new ObjectCheck(model, options);
-  const run = (one: RecordedHistory): RecordedVerdict =>
+  const run = (one: RecordedHistory): ReadingVerdict =>
     one === known ? first.run(one) : new ObjectCheck(model, options).run(withAbsentAs(one, options.initial));
   let blind: readonly string[] = [];
   const whyUndecided = (again: Check): string | undefined => {

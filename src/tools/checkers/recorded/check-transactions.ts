@@ -15,6 +15,7 @@ import { unusedInitialKeys, withoutInitialValue } from "./initial-value.ts";
 import { TransactionKeys, unobservedNote } from "./observed-keys.ts";
 import { findEarlyRead } from "./plain-causes.ts";
 import {
+  type ReadingVerdict,
   type RecordedVerdict,
   reportOperation,
   type ToldCulprit,
@@ -94,7 +95,7 @@ const checkDatabase = (
   consistency: ConsistencyModel,
   check: RecordedTransactionsCheck,
   transactions: ReturnType<typeof transactionHistory>,
-): RecordedVerdict => {
+): ReadingVerdict => {
   const report = (at: number): ToldOperation => reportTransaction(history, at, describeTransaction(transactions[at]!));
   const verdict = decide(transactions, workload, consistency, check, report);
   const { culprit } = verdict;
@@ -124,7 +125,7 @@ const decide = (
   consistency: ConsistencyModel,
   check: RecordedTransactionsCheck,
   report: (at: number) => ToldOperation,
-): RecordedVerdict => {
+): ReadingVerdict => {
   const verdict = checkByDependencies(transactions, workload, consistency, check, report);
   if (verdict.verdict !== "unknown" || check.expired?.() === true) return verdict;
   if (workload === "list-append") {
@@ -133,7 +134,7 @@ const decide = (
     // client.
     const reportAny = (at: number): ToldOperation =>
       at < last ? report(at) : { ...report(last - 1), name: `T${at}`, text: `T${at}: the final state of the lists` };
-    const checkWithFinalRead = (all: typeof transactions): RecordedVerdict =>
+    const checkWithFinalRead = (all: typeof transactions): ReadingVerdict =>
       checkByDependencies(all, workload, consistency, check, reportAny);
     return tryLastAppends(transactions, check.initial, checkWithFinalRead) ?? verdict;
   }
@@ -150,7 +151,7 @@ const checkByDependencies = (
   consistency: ConsistencyModel,
   { initial, ...limits }: RecordedTransactionsCheck,
   report: (at: number) => ToldOperation,
-): RecordedVerdict => {
+): ReadingVerdict => {
   try {
     const fromEmpty = withoutInitialValue(transactions, workload, initial);
     const result = withPlainCause(checkWorkload(fromEmpty, workload, { ...limits, consistency }), fromEmpty);
@@ -159,6 +160,7 @@ const checkByDependencies = (
       return {
         verdict: "unknown",
         reason: result.reason,
+        isAtLimit: result.isAtLimit,
         ...(result.finding && { finding: result.finding }),
         anomalies,
       };
@@ -189,7 +191,7 @@ const databasesOf = (history: RecordedHistory): ReadonlyMap<unknown, RecordedHis
   return historiesByKey(history, keying, (key) => names.of(key));
 };
 
-const worstOf = (verdicts: readonly RecordedVerdict[]): RecordedVerdict =>
+const worstOf = (verdicts: readonly ReadingVerdict[]): ReadingVerdict =>
   verdicts.find(({ verdict }) => verdict === "violated") ??
   verdicts.find(({ verdict }) => verdict === "unknown") ??
   (verdicts.length === 1 ? verdicts[0]! : { verdict: "holds" });
@@ -207,7 +209,7 @@ export const checkRecordedTransactions = (
 ): RecordedVerdict => {
   const known = withAbsentAs(history, check.initial);
   const keys = new TransactionKeys();
-  const run = (one: RecordedHistory): RecordedVerdict =>
+  const run = (one: RecordedHistory): ReadingVerdict =>
     worstOf(
       [...databasesOf(one === known ? one : withAbsentAs(one, check.initial))].map(([key, part]) => {
         const transactions = transactionHistory(part, workload);

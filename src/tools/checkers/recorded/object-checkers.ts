@@ -23,7 +23,7 @@ import { checkLog } from "./check-log.ts";
 import type { SourcedOperation } from "./object-history.ts";
 import type { OperationReporter } from "./operation-reporter.ts";
 import { plainCauseOf } from "./plain-causes.ts";
-import type { RecordedVerdict } from "./recorded-verdict.ts";
+import { atLimit, type ReadingVerdict } from "./recorded-verdict.ts";
 import { startOf } from "./start-state.ts";
 import { monitorEvidence } from "./sum-evidence.ts";
 
@@ -73,7 +73,7 @@ type Checker = (
   reporter: OperationReporter,
   check: RecordedCheck,
   subject: { readonly history: RecordedHistory; readonly model: HistoryModel },
-) => RecordedVerdict;
+) => ReadingVerdict;
 
 /** A hint for an unknown verdict, naming a weaker check that always finishes. */
 const weakerCheck = ({ name, monitor }: Specification<unknown, unknown, unknown>): string => {
@@ -85,9 +85,7 @@ const weakerCheck = ({ name, monitor }: Specification<unknown, unknown, unknown>
 const linearizable: Checker = (operations, specification, reporter, limits, { model }) => {
   const result = checkLinearizability(operations, specification, limits);
   if (result.verdict === "holds") return { verdict: "holds", witness: reporter.all(result.witness) };
-  if (result.verdict === "unknown") {
-    return { verdict: "unknown", reason: `${result.reason}${weakerCheck(specification)}` };
-  }
+  if (result.verdict === "unknown") return atLimit(`${result.reason}${weakerCheck(specification)}`);
   const culprit = { ...result.culprit, ...monitorEvidence(operations, result.culprit, model, specification, limits) };
   const { key, sentence, minimal, misfit, best, operations: involved } = culprit;
   return {
@@ -118,7 +116,7 @@ const withPartsInTurn = (operations: Operations): Operations =>
 const sequential: Checker = (operations, specification, reporter, limits) => {
   const result = checkSequentialConsistency(withPartsInTurn(operations), specification, limits);
   if (result.verdict === "holds") return { verdict: "holds", witness: reporter.all(result.witness) };
-  if (result.verdict === "unknown") return { verdict: "unknown", reason: result.reason };
+  if (result.verdict === "unknown") return atLimit(result.reason);
   const { sentence, minimal, best, operations: involved } = result.culprit;
   const order = reporter.states(involved, specification.init(), best.order);
   return { verdict: "violated", culprit: { sentence, operations: reporter.all(involved), minimal, best: order } };
@@ -135,7 +133,7 @@ const weak =
       ...(stepsMax === undefined ? {} : { workMax: stepsMax }),
       ...(bytesMax === undefined ? {} : { bytesMax }),
     });
-    if (result.verdict === "unknown") return result;
+    if (result.verdict === "unknown") return atLimit(result.reason);
     if (result.verdict === "holds")
       return {
         verdict: "holds",
@@ -163,11 +161,11 @@ const interval =
     checkIntervals(history, operations, { specification, isFinalOnly, reporter, expired });
 
 const log: Checker = (all, _specification, reporter, { expired }, { history }) => {
-  const { violation, reason, finding, notes = [] } = checkLog(history, expired);
+  const { violation, reason, finding, isAtLimit, notes = [] } = checkLog(history, expired);
   if (violation === undefined)
     return reason === undefined
       ? { verdict: "holds", notes }
-      : { verdict: "unknown", reason, notes, ...(finding && { finding }) };
+      : { verdict: "unknown", reason, notes, isAtLimit, ...(finding && { finding }) };
   const { sentence, key, operations } = violation;
   const involved = all.filter(({ record }) => operations.includes(record));
   return {
@@ -185,7 +183,7 @@ const delivery: Checker = (operations, specification, reporter, limits, { model 
   const initial = specification.init() as Elements;
   const { culprit, reason, undelivered, repeated } = checkDelivery(history, initial, mayRepeat, limits);
   if (culprit !== undefined) return reporter.violated(culprit);
-  if (reason !== undefined) return { verdict: "unknown", reason };
+  if (reason !== undefined) return atLimit(reason);
   const missing = `no client received ${counted(undelivered, "acknowledged element")}`;
   if (mayRepeat && undelivered > 0) {
     return {

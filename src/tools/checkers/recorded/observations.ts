@@ -2,7 +2,6 @@
  * A history can only be said to hold if it has an observation that could have shown a violation.
  */
 
-import { isLimitReason } from "../deadline.ts";
 import { isQuery, isTake, mayOnlyAcknowledge, standardName } from "../formats/function-names.ts";
 import { KeyNames } from "../formats/key-names.ts";
 import type { RecordedHistory } from "../formats/recorded-history.ts";
@@ -140,7 +139,7 @@ const whyNoEffect = (history: RecordedHistory, roles: Roles, check: Check): stri
   );
   const without = check({ ...history, operations: failed });
   if (without.verdict === "violated") return undefined;
-  return isLimitReason(without.reason) ? without.reason : reason;
+  return without.isAtLimit ? without.reason : reason;
 };
 
 /** Turns a verdict into "undecided" if the history does not support it. */

@@ -12,9 +12,9 @@ import type { RecordedOperation } from "../formats/recorded-operation.ts";
 import { echoesOf, isAddition, returnsSums, withoutAnswers } from "../models/counter-models.ts";
 import { withPrintedNulls } from "./absent-values.ts";
 import { withLookAlikes } from "./look-alike-values.ts";
-import type { RecordedVerdict } from "./recorded-verdict.ts";
+import type { ReadingVerdict } from "./recorded-verdict.ts";
 
-export type Check = (history: RecordedHistory) => RecordedVerdict;
+export type Check = (history: RecordedHistory) => ReadingVerdict;
 
 /** The history with each missing invocation moved to just before its completion. */
 const withInstantCalls = (history: RecordedHistory): RecordedHistory => ({
@@ -31,7 +31,7 @@ const withInstantCalls = (history: RecordedHistory): RecordedHistory => ({
  * Checks a history in which some invocations were not recorded. The first check assumes that they happened as early as
  * possible. If the history holds, a second check assumes that they happened as late as possible.
  */
-const withMissingCalls = (history: RecordedHistory, check: Check): RecordedVerdict => {
+const withMissingCalls = (history: RecordedHistory, check: Check): ReadingVerdict => {
   const verdict = check(history);
   if (verdict.verdict !== "holds" || (history.callsMissing ?? 0) === 0) return verdict;
   const late = check(withInstantCalls(history));
@@ -155,7 +155,7 @@ const underLenientReadings = (
   history: RecordedHistory,
   check: Check,
   more: readonly OtherReading[],
-): RecordedVerdict => {
+): ReadingVerdict => {
   let verdict = withMissingCalls(history, check);
   let certain = history;
   for (const reading of [doubtsAsTimeouts, textsAsMissing, lookAlikesAsEqual, ...more]) {
@@ -180,7 +180,7 @@ export const underAllReadings = (
   history: RecordedHistory,
   check: Check,
   more: readonly OtherReading[] = [],
-): RecordedVerdict => {
+): ReadingVerdict => {
   const verdict = underLenientReadings(history, check, more);
   const disputed = history.operations.filter(({ rival }) => rival !== undefined);
   if (verdict.verdict === "unknown") return verdict;

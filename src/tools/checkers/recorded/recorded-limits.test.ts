@@ -5,7 +5,8 @@ import { historyModels } from "../models/history-models.ts";
 import { checkRecorded } from "./check-recorded.ts";
 import { checkRecordedTransactions } from "./check-transactions.ts";
 import type { ObjectConsistency } from "./object-checkers.ts";
-import type { RecordedVerdict } from "./recorded-verdict.ts";
+import { atLimit, type RecordedVerdict, undecided } from "./recorded-verdict.ts";
+import { supportedVerdict } from "./supported-verdict.ts";
 
 type Event = readonly [process: number, type: "invoke" | "ok", f: string, value: unknown];
 
@@ -191,6 +192,20 @@ describe("snapshot isolation", () => {
     const ofBoth = moments.filter((moment) => /^T[01] /.test(moment)).map((moment) => moment.slice(3));
     expect(ofBoth).toEqual(["snapshot", "snapshot", "commit", "commit"]);
   });
+});
+
+it.each([
+  [atLimit("too many steps"), "too many steps"],
+  [undecided("the limit of 3 exceeded, says the history"), "never exercised"],
+])("if it is unknown whether an answer depends on an update, the reason names only a limit: %j", (second, reason) => {
+  const history = readHistory(
+    textOf([1, "invoke", "read", null], [1, "ok", "read", 1], [0, "invoke", "write", 1], [0, "ok", "write", 1]),
+  );
+  const verdict = supportedVerdict(history, {
+    run: (one) => (one === history ? { verdict: "holds" } : second),
+    roles: () => ({ isObserved: true, isUpdate: ({ name }) => name === "write", readsOnlyNull: () => undefined }),
+  });
+  expect(verdict).toEqual({ verdict: "unknown", reason: expect.stringContaining(reason) });
 });
 
 describe("a custom specification that throws", () => {

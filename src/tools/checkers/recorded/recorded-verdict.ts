@@ -108,6 +108,14 @@ export interface RecordedVerdict {
 
 export const undecided = (reason: string): RecordedVerdict => ({ verdict: "unknown", reason });
 
+/** The verdict on one reading of a history. */
+export interface ReadingVerdict extends RecordedVerdict {
+  /** The check is undecided because it reached a limit: of time, memory, steps or work. */
+  readonly isAtLimit?: true | undefined;
+}
+
+export const atLimit = (reason: string): ReadingVerdict => ({ verdict: "unknown", reason, isAtLimit: true });
+
 /** The client's name, or else its process number. */
 export const clientOf = ({ client, process }: Pick<ToldOperation, "client" | "process">): string =>
   client ?? `${process}`;

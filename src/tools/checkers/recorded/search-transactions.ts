@@ -6,7 +6,7 @@ import { illegal, type Specification } from "../specifications/specification.ts"
 import type { ConsistencyModel } from "../transactions/consistency-models.ts";
 import type { Transaction } from "../transactions/transaction.ts";
 import { initialOfKey } from "./initial-value.ts";
-import type { RecordedVerdict, ToldOperation } from "./recorded-verdict.ts";
+import { atLimit, type ReadingVerdict, type ToldOperation } from "./recorded-verdict.ts";
 import { startOf } from "./start-state.ts";
 import { describeTransaction, type TransactionPart } from "./transaction-history.ts";
 
@@ -53,7 +53,7 @@ export const searchTransactions = (
   consistency: ConsistencyModel,
   { initial = null, ...limits }: CheckLimits & { readonly initial?: unknown },
   report: (transaction: number) => ToldOperation,
-): RecordedVerdict | undefined => {
+): ReadingVerdict | undefined => {
   const requiredOrder = requiredOrders[consistency];
   if (requiredOrder === undefined) return undefined;
   const numbers = new Map<Operation<Parts, Parts>, number>();
@@ -69,7 +69,7 @@ export const searchTransactions = (
   const result = check([...numbers.keys()], specification, { stepsMax: stepsMaxDefault, ...limits });
   const reportOne = (operation: Operation<Parts, Parts>): ToldOperation => report(numbers.get(operation)!);
   if (result.verdict === "holds") return { verdict: "holds", witness: result.witness.map(reportOne) };
-  if (result.verdict === "unknown") return { verdict: "unknown", reason: result.reason };
+  if (result.verdict === "unknown") return atLimit(result.reason);
   const { culprit } = result;
   const { sentence, minimal, operations } = culprit;
   const start = "earlier" in culprit ? startOf(specification, culprit, reportOne, Object.fromEntries) : {};

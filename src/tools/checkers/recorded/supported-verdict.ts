@@ -10,7 +10,7 @@ import { withNames } from "./client-names.ts";
 import { clockNote, withUnreadValues } from "./counterexample-hints.ts";
 import { ifObserved, type Roles } from "./observations.ts";
 import { type Check, type OtherReading, underAllReadings } from "./other-readings.ts";
-import { type RecordedVerdict, undecided } from "./recorded-verdict.ts";
+import { atLimit, type ReadingVerdict, type RecordedVerdict, undecided } from "./recorded-verdict.ts";
 import { misplacedFailures } from "./unread-fields.ts";
 
 /** How to check a history and its other readings. */
@@ -33,7 +33,7 @@ export interface Checking {
 const beforeDeadline =
   ({ run, expired }: Checking, onCut: () => void): Check =>
   (history) => {
-    const verdict = expired?.() === true ? undecided("time limit exceeded") : run(history);
+    const verdict = expired?.() === true ? atLimit("time limit exceeded") : run(history);
     if (verdict.verdict === "unknown" && expired?.() === true) onCut();
     return verdict;
   };
@@ -50,7 +50,7 @@ const outOfTime = ({ verdict }: RecordedVerdict): RecordedVerdict =>
 const afterDoubts = (
   history: RecordedHistory,
   checking: Checking,
-): { readonly verdict: RecordedVerdict; readonly asRead: RecordedVerdict } => {
+): { readonly verdict: ReadingVerdict; readonly asRead: RecordedVerdict } => {
   let asRead = checking.run(history);
   if (asRead.verdict === "unknown")
     return { verdict: ifObserved(history, asRead, checking.roles(), checking.run), asRead };
@@ -80,7 +80,8 @@ const afterDoubts = (
  */
 export const supportedVerdict = (history: RecordedHistory, checking: Checking): RecordedVerdict => {
   const { verdict: found, asRead } = afterDoubts(history, checking);
-  const { notes: _replaced, ...verdict } = withNames(history, found);
+  const { isAtLimit: _internal, ...reported } = found;
+  const { notes: _replaced, ...verdict } = withNames(history, reported);
   const { culprit } = withNames(history, asRead);
   if (culprit === undefined) return verdict;
   const notes = history.timeDoubt === undefined ? clockNote(history) : [];

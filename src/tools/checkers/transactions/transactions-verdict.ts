@@ -52,6 +52,8 @@ export type TransactionsVerdict = TransactionsFound &
     | {
         readonly verdict: "unknown";
         readonly reason: string;
+        /** Set if the check ran out of time or memory. */
+        readonly isAtLimit?: true;
         /** Identifies two of the reasons, which Elle judges differently. */
         readonly finding?: { readonly kind: "dirty write" | "unknown order" };
       }
@@ -168,7 +170,7 @@ export const withinLimits = (
     const isTimedOut = isOutOfTime(thrown);
     if (!(isTimedOut || isOutOfMemory(thrown))) throw thrown;
     const reason = (isTimedOut ? timeReason : memoryReason)(`${transactions.length} transactions`);
-    return { verdict: "unknown", anomalies: [], ruledOut: [], reason };
+    return { verdict: "unknown", anomalies: [], ruledOut: [], reason, isAtLimit: true };
   }
 };
 
@@ -197,7 +199,8 @@ export const checkDependencies = (
   const found = { anomalies, ruledOut: modelsRuledOutBy(anomalies.map(({ kind }) => kind)) };
   const culprit = culpritOf(anomalies, model);
   if (culprit !== undefined) return { verdict: "violated", ...found, culprit };
-  if (isTimedOut) return { verdict: "unknown", ...found, reason: timeReason(`${transactions.length} transactions`) };
+  if (isTimedOut)
+    return { verdict: "unknown", ...found, reason: timeReason(`${transactions.length} transactions`), isAtLimit: true };
   const forbidden = cyclesForbiddenBy(model).length;
   const conclusion = conclude({
     graph,
