@@ -81,6 +81,7 @@ export const programs = {
       "finds a race between single statements",
       "a replay string names",
       "stuck in init",
+      "tcp_keepalives",
       "finds a lost update",
       "finds the commit whose reply",
       "an asynchronous commit",

@@ -113,8 +113,12 @@ export default system({ hosts: {}, faults: {}, test: (sim) => sim.call("spin", (
   expect(stdout).not.toMatch(/handler|protocol|Model/);
 });
 
-it("--story draws a run that holds", () =>
-  expect(run("run", right, "--runs", "20", "--story").stdout).toMatch(/A short run.*GET \/next/s));
+it("--story draws a run that holds, here with the network's delays changed", () => {
+  const delays = ["--set", "delayMsMin=200", "--set", "delayMsMax=200"];
+  const { stdout } = run("run", right, "--runs", "20", "--story", ...delays);
+  // A reply that follows after more than 100 ms has its own row.
+  expect(stdout).toMatch(/A short run.*GET \/next\n.*GET \/next → 200/s);
+});
 
 it.each([
   [["explore", right], "explore needs to see the state"],

@@ -181,6 +181,18 @@ it.each([
   expect(await search(redis, test, { faults: `{ ${kind}: 3 }`, runs: 30 })).toEqual(says(1, "it is hit"));
 });
 
+it("Postgres gives up on a silent client after the tcp_keepalives of its settings", async () => {
+  const host =
+    "{ postgres: { settings: { tcp_keepalives_idle: 1, tcp_keepalives_interval: 1, tcp_keepalives_count: 1 } } }";
+  const test = `const db = await connect();
+    await sim.call("idle", () => sleep(1_000));
+    await sim.healed();
+    await db.query("SELECT 1");`;
+  expect(await search(host, test, { faults: "{ partitions: 3 }", runs: 12 })).toEqual(
+    says(1, "the connection with test times out"),
+  );
+});
+
 it("is undecided if only a server could get the faults of disks and descriptors", async () => {
   const test = `const db = await redis(); await sim.call("set", () => db.set("k", "v"));`;
   const faults = "{ fullDisks: 9, damagedDisks: 9, descriptorLimits: 9 }";

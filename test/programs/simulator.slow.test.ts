@@ -170,6 +170,12 @@ it("steps a clock both ways, by at most 10 seconds unless durationMsMax says oth
   expect([status, text.match(/\w+wards/g)?.sort()]).toEqual([0, ["backwards", "forwards"]]);
 });
 
+it("lets faults hit the replicas of a cluster by its name", async () => {
+  const hosts = 'hosts: { api: { run }, store: { cluster: 1 } }, faults: { pauses: 5, hosts: ["store"] }';
+  const test = 'await sleep(1_000); for (const { host } of sim.faults()) assert.fail("it hits " + host);';
+  expect((await search("setInterval(() => {}, 100);", hosts, test, 10)).text).toContain("it hits store-0");
+});
+
 it("damages only files below the folder of a host's disk", async () => {
   const program = `if (!fs.existsSync("/tmp/kept")) for (const path of ["/data/file", "/tmp/kept"]) fs.writeFileSync(path, "whole");
     setInterval(() => {}, 1_000);`;

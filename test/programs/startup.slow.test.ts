@@ -100,6 +100,17 @@ it("a host reads its env files at each start, from its own disk", async () => {
   expect(status, text).toBe(0);
 });
 
+it("a host has a copy of the other projects in which its cwd and its env file lie", async () => {
+  const cwd = testFolder();
+  const secrets = testFolder();
+  writeFiles(cwd, { "package.json": "{}", "data.txt": "other" });
+  writeFiles(secrets, { "package.json": "{}", ".env": "A=secret" });
+  const files = { "reads.cjs": 'console.log(process.env.A, require("node:fs").readFileSync("data.txt", "utf8"));' };
+  const host = { run: "reads.cjs", cwd, nodeOptions: ["--env-file", join(secrets, ".env")] };
+  const { status, text } = await searchService(host, 'assert.equal(sim.output("api"), "secret other\\n");', files);
+  expect(status, text).toBe(0);
+});
+
 it("a host with NODE_OPTIONS has its preloads named as not tried", async () =>
   expect((await searchService({ env: { NODE_OPTIONS: "--import ./quick.mjs" } })).text).toContain(
     "the modules that NODE_OPTIONS preloads on api (move them to nodeOptions)",

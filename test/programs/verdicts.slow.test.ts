@@ -101,6 +101,11 @@ it("is undecided if the test gives sim.onDisk an async function", async () =>
 it("names the backlog of listen as not tried", async () =>
   expect(await search(answers.replace("listen(80)", "listen(80, 5)"), call)).toEqual(says(0, "the backlog of listen")));
 
+it("shrinks a drawn number towards 0", async () =>
+  expect(await search(answers, 'const size = sim.draw(1_000); assert(size < 3, "size " + size + ";");')).toEqual(
+    says(1, "size 3;"),
+  ));
+
 it("says that there is more than it lists as not tried", async () => {
   const test = `${call} for (let at = 0; at < 20; at++) await fetch("http://h" + at).catch(() => {});`;
   expect(await search(answers, test)).toEqual(says(0, "which is no host of the system; and more"));

@@ -206,3 +206,40 @@ describe("the fault window", () => {
     }
   });
 });
+
+describe("a search with the faults of disks and clocks", () => {
+  /** Stores its wall clock, repairs its disk, and tells the next process. */
+  const stamper: Module<{
+    provides: { requests: Record<never, never>; indications: Record<never, never> };
+    uses: { links: Links<number> };
+    state: { heard: number };
+    disk: { stamp: number; loss: string | null };
+    timers: { tick: [] };
+  }> = {
+    name: "stamper",
+    source: "a test",
+    disk: { stamp: 0, loss: null },
+    keptTwice: ["stamp"],
+    init: () => ({ heard: 0 }),
+    start: (_s, io) => io.timers.tick.set(100),
+    upon: {
+      request: {},
+      timer: {
+        tick(_s, io) {
+          io.disk.stamp.set(io.clock("wall"));
+          io.disk.loss.set(null);
+          io.links.send((io.self + 1) % io.nodes.length, io.disk.stamp.value);
+          io.timers.tick.set(100);
+        },
+      },
+      links: { deliver: (s, _io, _from, stamp) => void Object.assign(s, { heard: stamp }) },
+    },
+  };
+
+  // Replay strings rely on this. It also notices any change to the shares and ranges from which faults are drawn.
+  it("has the hash that it had in 0.5.0", () => {
+    const faults = { crashes: 2, fullDisks: 1, lastingFullDisks: 3, damagedDisks: 2, clockSteps: 1, clockDrifts: 1 };
+    const scenario = polling(100, weakest, { stack: stack(stamper, { links: network() }), faults } as Partial<Setup>);
+    expect(runCampaign(prepare(scenario), { runs: 80, shrinkRunsMax: 0 }).hash).toBe(125_234_943);
+  });
+});
