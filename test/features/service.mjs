@@ -64,7 +64,11 @@ export const service = {
     ],
     works: [
       "src/course/service-scenarios/store/engine.slow.test.ts",
-      "test/e2e/service/store-files.slow.test.ts: a short absence is made up from the log",
+      ...tests(
+        "test/e2e/service/store-files.slow.test.ts",
+        "a short absence is made up from the log",
+        "takes a checkpoint first",
+      ),
     ],
     refuses: "test/e2e/service/store-files.slow.test.ts: a flipped bit in a file of the store",
   },
@@ -142,7 +146,12 @@ export const service = {
       "test/e2e/service/coordination.test.ts",
       "test/e2e/service/lock-queue.test.ts",
       ...tests("test/e2e/service/coordination-commands.slow.test.ts", "quorate lock runs a command", "quorate elect"),
-      ...tests("test/e2e/service/lock-command.slow.test.ts", "passes the standard streams", "prints the lock"),
+      ...tests(
+        "test/e2e/service/lock-command.slow.test.ts",
+        "passes the standard streams",
+        "prints the lock",
+        "background processes keep running",
+      ),
     ],
     refuses: [
       "test/e2e/service/coordination-commands.slow.test.ts: when the lock is lost",
@@ -150,6 +159,7 @@ export const service = {
         "test/e2e/service/lock-command.slow.test.ts",
         "a command without --",
         "before the lock is released, on SIGTERM",
+        "the process group of quorate is killed",
       ),
     ],
   },
@@ -201,10 +211,11 @@ export const service = {
         "answers its requests in their order",
         "waits for a future revision",
         "keeps a large revision",
+        "a quiet watch gets progress notifications",
       ),
       `${etcdTranscripts}: etcd's keys`,
     ],
-    refuses: "test/e2e/service/etcd/watch.slow.test.ts: if its start is compacted",
+    refuses: tests("test/e2e/service/etcd/watch.slow.test.ts", "if its start is compacted", "with hasleader ends"),
   },
   "etcd: the JSON gateway": {
     sources: ["src/service/server/frontends/etcd/json/"],
@@ -238,7 +249,12 @@ export const service = {
     works: [
       "test/e2e/cli/etcd-flags.test.ts",
       "test/e2e/etcd/from-etcd.test.ts",
-      ...tests("test/e2e/etcd/from-etcd-users.slow.test.ts", "a copy keeps users", "a copy names the passwords"),
+      ...tests(
+        "test/e2e/etcd/from-etcd-users.slow.test.ts",
+        "a copy keeps users",
+        "a copy names the passwords",
+        "a copy without any password",
+      ),
     ],
     refuses: "test/e2e/etcd/from-etcd.test.ts: refuses a value that could not be written again",
   },
@@ -255,15 +271,18 @@ export const service = {
       "src/service/server/frontends/etcd/tokens.test.ts",
       "src/service/server/requests/logins.test.ts",
     ],
-    refuses: tests(
-      "test/e2e/access/access.slow.test.ts",
-      "ends quiet watches",
-      "lets no client name its own principal",
-      "refuses forged tokens",
-      "lets no empty password",
-      "until the password changes",
-      "asks for a password on a listener without TLS",
-    ),
+    refuses: [
+      "test/e2e/access/restart.slow.test.ts: serves nothing by the rights in its snapshot",
+      ...tests(
+        "test/e2e/access/access.slow.test.ts",
+        "ends quiet watches",
+        "lets no client name its own principal",
+        "refuses forged tokens",
+        "lets no empty password",
+        "until the password changes",
+        "asks for a password on a listener without TLS",
+      ),
+    ],
   },
   "quorate auth": {
     sources: ["src/cli/commands/operate/auth/"],
@@ -327,7 +346,11 @@ export const service = {
     refuses: [
       "src/service/consensus/raft/membership.test.ts",
       "test/e2e/service/member-replace.slow.test.ts: a wrong id or address",
-      "test/e2e/service/moving-members.slow.test.ts: restarted from an older copy",
+      ...tests(
+        "test/e2e/service/moving-members.slow.test.ts",
+        "restarted from an older copy",
+        "reuses its id with a new disk",
+      ),
       "test/e2e/service/leadership-transfer.test.ts: fails, and is not repeated",
     ],
   },
@@ -375,9 +398,13 @@ export const service = {
     sources: ["src/service/host/files/", "src/service/replication/replica/space"],
     works: [
       "test/e2e/service/disk-space.test.ts",
-      "test/e2e/service/full-disks.slow.test.ts: a follower that is full alone",
+      ...tests(
+        "test/e2e/service/full-disks.slow.test.ts",
+        "a follower that is full alone",
+        "the space of deleted values returns",
+      ),
     ],
-    refuses: "test/e2e/service/full-disks.slow.test.ts: with both followers full",
+    refuses: tests("test/e2e/service/full-disks.slow.test.ts", "with both followers full", "without a reserve"),
   },
   "repair and quorate directory": {
     sources: [
@@ -388,21 +415,31 @@ export const service = {
     ],
     works: [
       "test/e2e/damage/operator.slow.test.ts: show damage, and then its repair",
-      "test/e2e/damage/findings.slow.test.ts: a quiet replica replaces a damaged entry",
+      ...tests(
+        "test/e2e/damage/findings.slow.test.ts",
+        "a quiet replica replaces a damaged entry",
+        "finishes first",
+        "is reported once, with its name",
+      ),
       "test/e2e/damage/directory.slow.test.ts",
       ...tests(
         "test/e2e/damage/repair.slow.test.ts",
         "the scan finds a damaged value",
         "heal from one that lags",
+        "writes its log and its small files again",
+        "frees the damaged files",
         "a cluster of 3 restarts by itself",
       ),
       ...transcript("directory"),
     ],
-    refuses: tests(
-      "test/e2e/damage/repair.slow.test.ts",
-      "two damaged logs elect no leader",
-      "without one file of its superblock",
-    ),
+    refuses: [
+      "test/e2e/damage/operator.slow.test.ts: exits with 74",
+      ...tests(
+        "test/e2e/damage/repair.slow.test.ts",
+        "two damaged logs elect no leader",
+        "without one file of its superblock",
+      ),
+    ],
   },
   "scheduled backups": {
     sources: ["src/cli/commands/operate/snapshot/"],
@@ -437,6 +474,7 @@ export const service = {
       "test/e2e/service/snapshot.slow.test.ts",
       "a damaged file leaves a directory that does not start",
       "restored from another file",
+      "is restored as a checkpoint",
     ),
   },
   "quorate kv export and import": {

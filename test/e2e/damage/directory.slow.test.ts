@@ -6,7 +6,16 @@ import { verifyDirectory } from "../../../src/service/server/replica/verify-dire
 import { filesWith } from "../../support/files-with.ts";
 import { eventually } from "../processes/replica-processes.ts";
 import type { LocalReplicas } from "../service/local-replicas.ts";
-import { directoryOf, expectContent, fill, segmentOf, startReplicas, stopAll } from "./damaged-cluster.ts";
+import {
+  directoryOf,
+  expectContent,
+  fill,
+  forgetBoot,
+  segmentOf,
+  startReplicas,
+  stopAll,
+  tearWrite,
+} from "./damaged-cluster.ts";
 
 const sparesOf = (replicas: LocalReplicas): readonly string[] => {
   const folder = join(directoryOf(replicas, 0), "reserve");
@@ -69,4 +78,20 @@ it("verifying a directory changes nothing in it, not even the lock of a killed r
   expect((await verifyDirectory(directory)).damage).toEqual([]);
   expect(open).not.toHaveBeenCalled();
   expect(changeTimes()).toEqual(before);
+});
+
+it("verifying names each damaged small file, and says that it can't judge a torn write after a power loss", async () => {
+  await using replicas = await startReplicas({ replicas: 1 });
+  await fill(replicas);
+  await stopAll(replicas);
+  const directory = directoryOf(replicas, 0);
+  tearWrite(replicas, 0);
+  forgetBoot(replicas, 0);
+  expect(await verifyDirectory(directory)).toMatchObject({
+    damage: [],
+    unverified: expect.arrayContaining([expect.stringContaining("the last write")]),
+  });
+  const paths = ["superblock.mirror", "replica.json"].map((name) => join(directory, name));
+  for (const path of paths) writeFileSync(path, "");
+  expect((await verifyDirectory(directory)).damage).toEqual(paths.map((path) => `${path} is damaged or missing`));
 });

@@ -1,6 +1,7 @@
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
+import { quorateHere } from "../cli/command.ts";
 import { prepareMember } from "../processes/prepare-member.ts";
 import { eventually, quorate, ReplicaProcesses, reportsAtOneIndex } from "../processes/replica-processes.ts";
 import { flipAt } from "./damaged-cluster.ts";
@@ -35,6 +36,8 @@ it("the command, the status, readiness and the metrics show damage, and then its
   expect((await pageOf(processes, 0, "/metrics")).text).toMatch(
     /^quorate_damage_found_total 1$.*^quorate_repairing 1$/ms,
   );
+  const dump = await quorateHere(["log", "dump", join(directory, "replica-0", "damaged")]);
+  expect(dump).toMatchObject({ status: 74, stdout: expect.stringMatching(/^ {4}append /m) });
   const stuck = quorate("status", "--data", directory);
   expect(stuck).toMatchObject({ status: 75, stdout: expect.stringMatching(/^0 .* repairing /m) });
   expect(stuck.output).toContain("Replica 0 has lost synced log entries");
@@ -43,6 +46,38 @@ it("the command, the status, readiness and the metrics show damage, and then its
   await eventually("it is ready", async () => (await pageOf(processes, 0, "/health/ready")).status === 200);
   expect((await pageOf(processes, 0, "/metrics")).text).toMatch(/^quorate_repairing 0$/m);
   expect(quorate("status", "--strict", "--data", directory).status).toBe(0);
+});
+
+it("a replica reloads its certificates at SIGHUP, and exits with 74 for damage that it can't repair", async () => {
+  await using processes = await ReplicaProcesses.start({ snapshotEvery: 10 }, 1);
+  await using client = await processes.client(60_000);
+  const keyFile = join(processes.cluster.directory, "certificates", "member-0.key");
+  const key = readFileSync(keyFile);
+  writeFileSync(keyFile, "half a key");
+  process.kill(processes.pidOf(0), "SIGHUP");
+  // The replica also notices changed files by itself, but reports that in other words.
+  await expect.poll(() => processes.outputOf(0)).toMatch(/ERROR quorate: .*member-0\.key/);
+  writeFileSync(keyFile, key);
+  await client.put("key", "a value to damage".repeat(10_000));
+  while ((await client.connection.status()).get(0)!.snapshot < 5) await client.put("filler", "x".repeat(100_000));
+  expect(await processes.end(0, "SIGTERM")).toMatchObject({
+    code: 0,
+    output: expect.stringMatching(/stopping, as requested\n.*stopped\n$/s),
+  });
+  const path = flipAt(join(processes.cluster.directory, "replica-0", "files"), "a value to damage");
+  expect(await quorateHere(["directory", "verify", processes.fileOf(0)])).toMatchObject({
+    status: 74,
+    stdout: expect.stringContaining(path),
+  });
+  const ended = processes.refusal(processes.fileOf(0));
+  // After its first finding, the replica restarts itself, and serves until a read hits the damage again.
+  const reading = async (): Promise<void> => {
+    for (;;) await client.get("key");
+  };
+  reading().catch(() => undefined);
+  const { code, output } = await ended;
+  expect([code, output]).toEqual([74, expect.stringContaining("ERROR replica 0: has failed, and exits with code 74")]);
+  expect(output).toContain(`DAMAGE: ${path}`);
 });
 
 it("a founder that has lost its log is repaired by members that joined later", async () => {

@@ -1,3 +1,5 @@
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { lyingStack } from "../../../src/entries/testing/lying-replica.ts";
 import type { KeyValueClient } from "../../../src/service/client/index.ts";
@@ -10,6 +12,7 @@ import {
   withOverrides,
 } from "../../../src/service/server/index.ts";
 import { keyValueMachine } from "../../../src/service/store/index.ts";
+import { quorateHere } from "../cli/command.ts";
 import { expectNoCoordination } from "../service/without-coordination.ts";
 import { ReplicaProcesses, reportsAtOneIndex } from "./replica-processes.ts";
 
@@ -60,6 +63,34 @@ describe("four replicas on PBFT, as processes", () => {
     await client.put("last", "one");
     const reports = await reportsAtOneIndex(client);
     expect(new Set(reports.map(({ stateHash }) => stateHash)).size).toBe(1);
+  });
+
+  it("the commands and settings that PBFT does not offer are refused", async () => {
+    const config = `--config ${processes.fileOf(1)}`;
+    const data = `--data ${processes.cluster.directory}`;
+    const file = join(processes.folder, "saved");
+    for (const line of [
+      `member remove 1 ${data}`,
+      `auth enable ${data}`,
+      `snapshot save ${file} ${data}`,
+      `snapshot restore ${file} ${config}`,
+      `recover ${config}`,
+      `mark-restored ${config}`,
+      `serve --bootstrap ${config}`,
+    ])
+      expect(await quorateHere(line.split(" ")), line).toMatchObject({
+        status: 64,
+        stderr: expect.stringContaining("PBFT"),
+      });
+    const own = JSON.parse(readFileSync(processes.fileOf(1), "utf8"));
+    for (const [fields, cause] of [
+      [{ etcd: { address: "127.0.0.1:0" } }, "with PBFT a single replica may lie"],
+      [{ machine: "bank.ts" }, 'machine must be absent with "consensus": "pbft"'],
+      [{ members: own.members.slice(0, 3) }, "at least 4"],
+    ] as const) {
+      writeFileSync(file, JSON.stringify({ ...own, ...fields }));
+      expect(() => readReplicaConfiguration(file)).toThrow(cause);
+    }
   });
 
   it("PBFT replicas offer ranges and transactions, and refuse watches, leases and locks", async () => {

@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, expect, it, onTestFinished } from "vitest";
 import { connect } from "../../../src/service/client/index.ts";
+import { issueCertificates } from "../../../src/service/host/tls/issue-certificates.ts";
 import { makeLocalCluster } from "../../../src/service/server/index.ts";
 import { configureReplicas } from "../../../src/service/server/local-cluster/local-cluster.ts";
 import { addressText, readClusterFile } from "../../../src/service/wire/index.ts";
@@ -30,7 +31,12 @@ const up = async (last: string, ...args: readonly string[]) => {
     const [code] = await closed;
     return `${withoutWarnings(output)}[exit ${code}]\n`;
   };
-  return { output: withoutWarnings(output), stop, [Symbol.asyncDispose]: async () => void (await stop()) };
+  return {
+    output: withoutWarnings(output),
+    lines: () => output,
+    stop,
+    [Symbol.asyncDispose]: async () => void (await stop()),
+  };
 };
 
 it("`quorate up --etcd` prints what a client needs, and can change the listener of an existing cluster", async () => {
@@ -78,13 +84,19 @@ it("`quorate up` saves --retention, and with --restart it starts a killed replic
   const pidNow = async () =>
     JSON.parse((await quorateHere(["status", "--data", data, "--json"])).stdout).replicas[0].pid;
   await expect.poll(async () => ![pid, null].includes(await pidNow())).toBe(true);
+  await expect.poll(running.lines).toContain("INFO  replica 0: is the leader in term 2");
+  expect(running.lines()).not.toMatch(/replica 0: (starting|started|the members are)/);
   expect(await running.stop()).toBe(
     `${running.output}replica 0 was killed by SIGKILL. It will be restarted.\n[exit 0]\n`,
   );
 });
 
-it("`quorate up --studio` serves the studio, also with --json", async () => {
-  await using running = await up("the studio is at", "--data", join(folder, "studio"), "--studio", "--json");
+it("`quorate up --studio` serves the studio, also with --json, and renews certificates that expire soon", async () => {
+  const directory = join(folder, "studio");
+  await makeLocalCluster({ directory, cluster: "studio", replicas: 1 });
+  await issueCertificates({ directory: join(directory, "certificates"), cluster: "studio", members: [0], days: 29 });
+  await using running = await up("the studio is at", "--data", directory, "--studio", "--json");
+  expect(running.output).toContain("renewed the certificates");
   const page = await fetch(/the studio is at (\S+)/.exec(running.output)![1]!);
   expect(await page.text()).toMatch(/<title>.*quorate/);
 });

@@ -143,6 +143,20 @@ it("a stalled disk makes slow requests in every front end, but a watch and a loc
   expect(kinds).not.toContain("etcd Lock");
   expect(lines.join()).not.toMatch(/\b(key|value)\b/);
   await has("disk recovered");
+  const { admin } = readReplicaConfiguration(replicas.cluster.replicaFiles.get(0)!);
+  const longestSync = async (): Promise<number> => {
+    const page = await (await fetch(`http://${addressText(admin!)}/metrics?maxima=reset`)).text();
+    return Number(/^quorate_sync_max_seconds (.*)/m.exec(page)![1]);
+  };
+  expect(await longestSync()).toBeGreaterThan(1);
+  await expect.poll(longestSync).toBeLessThan(1);
+});
+
+it("a replica warns if the keys that fit into its quota would not fit into memory, and starts anyway", async () => {
+  const { lines, onEvent } = recording();
+  const service = replicatedService(keyValueMachine({ storeBytesMax: 2 ** 50 })) as AnyService;
+  await using _replicas = await LocalReplicas.start({ replicas: 1, onEvent, service });
+  expect(lines.join()).toContain("the store will refuse new ones before it reaches its quota");
 });
 
 it("the log tells of a full quota, of its end, and of a closed connection", async () => {

@@ -1,3 +1,5 @@
+import { execFile } from "node:child_process";
+import { once } from "node:events";
 import {
   copyFileSync,
   existsSync,
@@ -10,14 +12,20 @@ import {
   writeFileSync,
 } from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
+import { type AddressInfo, connect, createServer } from "node:net";
 import { basename, join } from "node:path";
+import { pipeline, Readable } from "node:stream";
+import { promisify } from "node:util";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { reportBackup } from "../../../src/cli/commands/operate/snapshot/report-backup.ts";
+import { SnapshotReader } from "../../../src/service/client/backup/snapshot-reader.ts";
+import { KeyValueClient } from "../../../src/service/client/kv/key-value-client.ts";
 import { readReplicaConfiguration } from "../../../src/service/server/index.ts";
+import type { ClusterFile } from "../../../src/service/wire/cluster-file.ts";
 import { addressText, readClusterFile } from "../../../src/service/wire/index.ts";
 import { packageVersion } from "../../../src/service/wire/package-version.ts";
 import { SnapshotWriter } from "../../../src/service/wire/snapshot-format.ts";
-import { quorateHere } from "../cli/command.ts";
+import { command, quorateHere } from "../cli/command.ts";
 import { LocalReplicas } from "./local-replicas.ts";
 import { commandAnswer } from "./transcript.ts";
 
@@ -155,6 +163,50 @@ it("a save replaces an earlier snapshot, but no other file", async () => {
   }
 });
 
+it("a snapshot can go to the standard output", async () => {
+  await using local = await LocalReplicas.start({ replicas: 1 });
+  const args = [command, "snapshot", "save", "-", "--cluster", local.cluster.clusterFile];
+  const { stdout } = await promisify(execFile)(process.execPath, args, { encoding: "buffer" });
+  const { header } = await new SnapshotReader("the output", Readable.from([stdout])).end();
+  expect(header).toMatchObject({ cluster: "test", member: 0 });
+});
+
+it("a save starts over with another replica if its transfer breaks", async () => {
+  await using local = await LocalReplicas.start();
+  await using kv = await KeyValueClient.open({ cluster: local.cluster.clusterFile });
+  for (const key of "abcd") await kv.put(key, new Uint8Array(1_000_000));
+  let brokenId: number | undefined;
+  /** Forwards to a replica. The first connection that carries half of the state is cut. */
+  const proxyOf = async ({ id, client }: ClusterFile["members"][number]) => {
+    const server = createServer((near) => {
+      const far = connect(client).on("data", () => {
+        if (brokenId !== undefined || far.bytesRead < 2_500_000) return;
+        brokenId = id;
+        far.destroy();
+      });
+      pipeline(near, far, near, () => undefined);
+    }).listen(0, "127.0.0.1");
+    onTestFinished(() => void server.close());
+    await once(server, "listening");
+    return { id, client: `127.0.0.1:${(server.address() as AddressInfo).port}` };
+  };
+  const members = await Promise.all(readClusterFile(local.cluster.clusterFile).members.map(proxyOf));
+  const proxied = join(local.cluster.directory, "proxied.json");
+  writeFileSync(proxied, JSON.stringify({ format: 1, cluster: "test", members, security: { kind: "open" } }));
+  const folder = folderIn(local);
+  const { stdout, stderr } = await quorateHere([
+    "snapshot",
+    "save",
+    join(folder, "saved"),
+    "--cluster",
+    proxied,
+    "--json",
+  ]);
+  expect([stderr, readdirSync(folder)]).toEqual([expect.stringContaining("Starting again"), ["saved"]]);
+  expect(JSON.parse(stdout)).toMatchObject({ entries: 4 });
+  expect(JSON.parse(stdout).member).not.toBe(brokenId);
+});
+
 it("a restore warns of another cluster's snapshot", async () => {
   await using local = await LocalReplicas.start({ replicas: 1 });
   const [file, config] = ["file", "other.json"].map((name) => join(local.cluster.directory, name)) as [string, string];
@@ -163,6 +215,19 @@ it("a restore warns of another cluster's snapshot", async () => {
   writeFileSync(config, JSON.stringify({ ...own, cluster: "other", directory: "other" }));
   const stderr = expect.stringContaining('the snapshot is of cluster "test", not of "other"');
   expect(await quorateHere(["snapshot", "restore", file, "--config", config])).toMatchObject({ status: 0, stderr });
+  const again = await quorateHere([
+    "snapshot",
+    "restore",
+    file,
+    "--config",
+    config,
+    "--directory",
+    `${file}.new`,
+    "--json",
+  ]);
+  expect(JSON.parse(again.stdout).replicas).toEqual([
+    { member: 0, voters: [0], restoreId: expect.stringMatching(/^[\da-f]{12}$/) },
+  ]);
 });
 
 it("a restore refuses a replica that joins, and one directory for all replicas", async () => {

@@ -1,7 +1,8 @@
 import { createInterface } from "node:readline";
 import { Readable } from "node:stream";
 import Long from "long";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
+import { configureReplica } from "../../../../src/service/server/local-cluster/local-cluster.ts";
 import { type EtcdCall, EtcdClient, etcdUrlIn } from "../../../support/etcd-client.ts";
 import { LocalReplicas } from "../local-replicas.ts";
 
@@ -209,4 +210,21 @@ describe("Watch", () => {
     await client.call("DeleteRange", create_request);
     expect((await next(patient)).events).toEqual(["delete leader"]);
   });
+});
+
+it("a quiet watch gets progress notifications at the interval of progressMs, if it has asked for them", async () => {
+  await using single = await LocalReplicas.start({ replicas: 1, etcd: "plain", only: [] });
+  const etcd = { address: new URL(etcdUrlIn(single.cluster)).host, progressMs: 100 };
+  await configureReplica(single.cluster.replicaFiles.get(0)!, { etcd });
+  using intervals = vi.spyOn(globalThis, "setInterval");
+  await single.startOne(0);
+  using own = EtcdClient.of(single.cluster);
+  await own.call("Put", { key: bytes("other") });
+  intervals.mockClear();
+  const call = own.open("Watch");
+  for (const progress_notify of [false, true])
+    await next(call.send({ create_request: { key: bytes("quiet"), progress_notify } }));
+  for (let count = 0; count < 2; count++)
+    expect(await next(call)).toMatchObject({ id: "1", revision: 2, flags: "", events: [] });
+  expect(intervals).toHaveBeenCalledWith(expect.any(Function), 100);
 });
