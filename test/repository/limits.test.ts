@@ -70,5 +70,5 @@ const statedNumbers: readonly (readonly [page: string, words: string, file: stri
 
 it.each(statedNumbers)("docs/%s.md says “%s”, as src/%s.ts does", (name, words, file, constant, value) => {
   expect(readFileSync(join(root, "docs", `${name}.md`), "utf8").replace(/\s+/g, " ")).toContain(words);
-  expect(valueIn(readFileSync(join(root, "src", `${file}.ts`), "utf8"), constant)).toBe(value);
+  expect(constantIn(readFileSync(join(root, "src", `${file}.ts`), "utf8"), constant)).toBe(value);
 });
