@@ -36,7 +36,7 @@ export interface DurableNotice {
 export type Output = Message | Answer | DurableNotice;
 
 /**
- * Holds outputs until the writes before them are durable (law 1 of ARCHITECTURE.md). This includes writes of earlier
+ * Holds outputs until the writes before them are durable (law 1 of ../README.md). This includes writes of earlier
  * steps: otherwise a node that is asked twice could send its second answer before the write of the first one is
  * durable. A crash discards the gate and the outputs in it.
  */

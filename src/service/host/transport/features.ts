@@ -28,7 +28,7 @@ export const pingsFeature = "pings";
 
 /**
  * All features of this release. A replica announces them in its greetings, and uses a new message, log entry or
- * snapshot format only with replicas that announce it. ARCHITECTURE.md says how to add one.
+ * snapshot format only with replicas that announce it. src/service/README.md says how to add one.
  */
 const features: readonly Feature[] = [
   { name: "features", allows: "The replica announces its features. Releases before 0.2.0 do not.", since: "0.2.0" },
