@@ -4,7 +4,8 @@ import { noReplyScenario, troubles } from "../../textbook/rpc/no-reply.scenario.
 import { type MeasuredTable, type Measurement, measurement } from "./measurement.ts";
 
 const causes = troubles.filter((trouble) => trouble !== "none");
-const [server, client] = [0, 1];
+const server = 0;
+const client = 1;
 
 /**
  * Runs the scenario with the given fault (`trouble`). The client's first call always succeeds, so only the events after

@@ -56,7 +56,8 @@ export const showSteps = (lesson: Lesson, sourceOf: (file: string) => string): O
 
 /** Runs a lesson. Throws `UsageError` if it is broken. */
 export const showLesson = (lesson: Lesson, sourceOf: (file: string) => string): ShownLesson => {
-  const [steps, venue] = [showSteps(lesson, sourceOf), playgroundOf(lesson)];
+  const steps = showSteps(lesson, sourceOf);
+  const venue = playgroundOf(lesson);
   return { ...steps, playground: venue && shownPlayground(venue) };
 };
 

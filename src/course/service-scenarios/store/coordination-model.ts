@@ -138,7 +138,8 @@ const answerTo = (store: ModelStore, query: ModelQuery, limits: ModelLimits): An
   const { revision, leases } = store;
   if (query.kind === "transaction") return executeOnModel(store, query, limits).output;
   if (query.kind === "hash") {
-    const [hashedRevision, compacted] = [query.revision || revision, lastCompaction(store)];
+    const hashedRevision = query.revision || revision;
+    const compacted = lastCompaction(store);
     return unreadable(store, query.revision) ?? { kind: "hash", revision, hash: 0, hashedRevision, compacted };
   }
   if (query.kind === "leases")

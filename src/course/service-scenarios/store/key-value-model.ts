@@ -306,7 +306,8 @@ const writesOf = (branch: readonly EtcdOperation[], isEtcd: boolean): Writes | n
   const puts: string[] = [];
   const isFree = (key: string): boolean => !puts.includes(key) && !deletes.some((keys) => contains(keys, key));
   for (const { success, failure } of branch.filter((operation) => operation.kind === "transaction")) {
-    const [either, or] = [writesOf(success, isEtcd), writesOf(failure, isEtcd)];
+    const either = writesOf(success, isEtcd);
+    const or = writesOf(failure, isEtcd);
     if (either === null || or === null || ![...either.puts, ...or.puts].every(isFree)) return null;
     puts.push(...either.puts, ...or.puts);
     deletes.push(...either.deletes, ...or.deletes);

@@ -49,7 +49,8 @@ export const timeoutsGrow = (
       const { replicas, inARow, isDelivery } = s;
       s.isDelivery = false;
       for (const node of look.node === undefined ? replicas.keys() : [look.node]) {
-        const [before, now] = [replicas[node]!, standingOf(look, node)];
+        const before = replicas[node]!;
+        const now = standingOf(look, node);
         if (now === undefined || (now.asked === before.asked && now.progress === before.progress)) continue;
         const hasTimedOut = now.asked > before.asked && !isDelivery;
         replicas[node] = { ...now, atMs: hasTimedOut ? look.at : before.atMs };

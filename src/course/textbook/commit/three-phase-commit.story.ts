@@ -2,7 +2,8 @@ import type { TellingRun } from "../../../tools/simulator/index.ts";
 import { partitions, passes } from "../message-path.setup.ts";
 import { calls, crashes, receives, timesOut } from "../scene-steps.setup.ts";
 
-const [first, second] = ["participant 1", "participant 2"];
+const first = "participant 1";
+const second = "participant 2";
 
 const allVoteYes = {
   caption: "The coordinator asks for the votes. Both participants vote yes, and are uncertain.",

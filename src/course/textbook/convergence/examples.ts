@@ -1,9 +1,7 @@
 import { oneWay, type TimedExamples } from "../timed-example.setup.ts";
 
-const [addX, removeX] = [
-  { kind: "add", value: "x" },
-  { kind: "remove", value: "x" },
-];
+const addX = { kind: "add", value: "x" };
+const removeX = { kind: "remove", value: "x" };
 
 export const convergenceExamples: TimedExamples = {
   "convergence/counter": {

@@ -21,7 +21,8 @@ export const mergingReplica = <State, Update, Value>(
     request: {
       update(s, io, update) {
         const dot = { node: io.self, number: s.seen[io.self]!.upTo + 1 };
-        [s.data, s.seen] = [type.update(s.data, update, dot), withDot(s.seen, dot)];
+        s.data = type.update(s.data, update, dot);
+        s.seen = withDot(s.seen, dot);
         io.up.changed(type.value(s.data), s.seen);
       },
       send(s, io, to) {
@@ -31,7 +32,8 @@ export const mergingReplica = <State, Update, Value>(
     links: {
       deliver(s, io, _from, { state, seen }) {
         const before = [s.data, s.seen];
-        [s.data, s.seen] = [type.merge(s.data, state), unionOfSeen(s.seen, seen)];
+        s.data = type.merge(s.data, state);
+        s.seen = unionOfSeen(s.seen, seen);
         if (!equal(before, [s.data, s.seen])) io.up.changed(type.value(s.data), s.seen);
       },
     },

@@ -5,7 +5,8 @@ import type { BarsView, Cell, Snapshot, StateView } from "../../../tools/simulat
 const timerBar = (node: NodeId, { timers, nowMs }: Snapshot): Omit<BarsView["rows"][number], "name"> => {
   const timer = timers.find((one) => one.node === node);
   if (timer === undefined) return { text: "not running", share: 0 };
-  const [lengthMs, leftMs] = [timer.dueAtMs - timer.setAtMs, Math.max(0, timer.dueAtMs - nowMs)];
+  const lengthMs = timer.dueAtMs - timer.setAtMs;
+  const leftMs = Math.max(0, timer.dueAtMs - nowMs);
   return { text: `${Math.round(leftMs)} of ${Math.round(lengthMs)} ms left`, tone: "amber", share: leftMs / lengthMs };
 };
 

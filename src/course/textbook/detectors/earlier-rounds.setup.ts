@@ -28,7 +28,8 @@ export const roundWithoutB = (ms: number): readonly Move[] => [
 /** The moves of each round. No pong may overtake another, or arrive in the first 3 ms of a round. */
 export const roundsOf = (roundTripsMs: readonly number[]): readonly (readonly Move[])[] => {
   const timed = roundTripsMs.flatMap((ms, index) => {
-    const [startMs, pingMs] = [roundMs * (index + 1), Math.min(10, Math.ceil(ms / 2))];
+    const startMs = roundMs * (index + 1);
+    const pingMs = Math.min(10, Math.ceil(ms / 2));
     return [
       [startMs, round(startMs)],
       [startMs + pingMs, [ping(startMs + pingMs)]],

@@ -4,7 +4,9 @@ import type { Addressed } from "../links/authenticated-link.ts";
 import { type AuthenticatedLinkRules, authenticatedLink } from "../links/index.ts";
 import { secureScenario } from "./secure.scenario.ts";
 
-const [customer, bank, attacker] = [0, 1, 2];
+const customer = 0;
+const bank = 1;
+const attacker = 2;
 
 /** The way from the customer to the bank leads through the attacker's router, and neither of them can tell. */
 const route = <M>(): Module<{ provides: Links<M>; uses: { links: Links<M> }; state: Record<never, never> }> => ({

@@ -259,7 +259,8 @@ export const survivesRecovery = (id: string): AnyProperty =>
     init: () => ({ before: new Map(), now: new Map() }),
     on(s, { kind, node, event, name, args }, report) {
       if (kind === "recover") {
-        const [before, now] = [s.before.get(node) ?? [], s.now.get(node) ?? []];
+        const before = s.before.get(node) ?? [];
+        const now = s.now.get(node) ?? [];
         if (now.length > before.length) s.before.set(node, now);
         s.now.set(node, []);
       }

@@ -17,7 +17,8 @@ const viewMonotonicity = (id: string): AnyProperty =>
     on(views, { name, node, args, event }, report) {
       if (name !== "view") return;
       report.premise();
-      const [before, after] = [views[node]!, args as ViewArguments];
+      const before = views[node]!;
+      const after = args as ViewArguments;
       const shrinks = after[1].length < before[1].length && after[1].every((member) => before[1].includes(member));
       if (after[0] <= before[0] || !shrinks)
         report.violated(`${installs(node, after)} after ${viewText(before)}`, event);
@@ -112,7 +113,8 @@ export const viewInclusion = (id: string): AnyProperty =>
     on({ views, sent }, { name, node, args, event }, report) {
       if (name === "view") views[node] = args[0] as number;
       if (name !== "deliver") return;
-      const [message, view] = [deliveryText(args), views[node]!];
+      const message = deliveryText(args);
+      const view = views[node]!;
       const first = sent.get(message);
       if (first === undefined) return void sent.set(message, { view, event });
       report.premise();

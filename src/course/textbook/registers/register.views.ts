@@ -79,7 +79,8 @@ export const linearizationPoints = (operations: readonly RegisterOperation[]): P
   const gaps = order.map((_, at) => Math.max(...order.slice(0, at + 1).map(({ invokedAt }) => invokedAt)));
   return new Map(
     order.map((one, at) => {
-      const [first, last] = [gaps.indexOf(gaps[at]!), gaps.lastIndexOf(gaps[at]!)];
+      const first = gaps.indexOf(gaps[at]!);
+      const last = gaps.lastIndexOf(gaps[at]!);
       return [one, gaps[at]! + (at - first + 0.5) / (last - first + 1)];
     }),
   );

@@ -82,7 +82,8 @@ const commit = (s: State, io: Io, committed: number): void => {
 
 const adopt = (s: State, io: Io, chain: Chain): void => {
   if (chain.number <= s.chain.number) return;
-  const [oldPredecessor, oldSuccessor] = [predecessor(s, io), successor(s, io)];
+  const oldPredecessor = predecessor(s, io);
+  const oldSuccessor = successor(s, io);
   s.chain = chain;
   if (successor(s, io) !== oldSuccessor) Object.assign(s, { isLinked: false, resumeAt: null });
   const previous = predecessor(s, io);

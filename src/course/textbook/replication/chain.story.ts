@@ -2,7 +2,9 @@ import type { TellingRun } from "../../../tools/simulator/index.ts";
 import { passes } from "../message-path.setup.ts";
 import { calls, crashes, receives, timesOut } from "../scene-steps.setup.ts";
 
-const [head, middle, tail] = ["server 1", "server 2", "server 3"];
+const head = "server 1";
+const middle = "server 2";
+const tail = "server 3";
 
 /** A server in the middle fails with an update. */
 export const brokenChain: TellingRun = {

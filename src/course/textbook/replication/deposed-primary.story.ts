@@ -2,7 +2,9 @@ import type { TellingRun } from "../../../tools/simulator/index.ts";
 import { partitions, passes } from "../message-path.setup.ts";
 import { calls, losses, timesOut } from "../scene-steps.setup.ts";
 
-const [service, first, second] = ["view service", "server 1", "server 2"];
+const service = "view service";
+const first = "server 1";
+const second = "server 2";
 
 /** Two servers believe that they are primary, and only one can answer. */
 export const deposedPrimary: TellingRun = {

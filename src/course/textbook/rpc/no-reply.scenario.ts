@@ -47,7 +47,8 @@ const noAnswerMeansNotExecuted: AnyProperty = property<Record<"executed" | "fail
     const [caller, call] = (name === "executed" ? args : [node, args[0]]).map(String);
     const key = `${caller}:${call}`;
     s[name].set(key, event);
-    const [executed, failed] = [s.executed.get(key), s.failed.get(key)];
+    const executed = s.executed.get(key);
+    const failed = s.failed.get(key);
     if (executed !== undefined && failed !== undefined)
       report.violated(
         `call ${call} of process ${caller} failed, but it was executed`,

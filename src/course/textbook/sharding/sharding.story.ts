@@ -2,7 +2,10 @@ import type { TellingRun } from "../../../tools/simulator/index.ts";
 import { passes, synced } from "../message-path.setup.ts";
 import { calls, receives, timesOut } from "../scene-steps.setup.ts";
 
-const [client, controller, first, second] = ["client 1", "controller", "group 1", "group 2"];
+const client = "client 1";
+const controller = "controller";
+const first = "group 1";
+const second = "group 2";
 const parameters = { replicas: 1, clients: 1 };
 
 const logged = (ms: number, ...path: readonly string[]): TellingRun["scenes"][number]["steps"] =>

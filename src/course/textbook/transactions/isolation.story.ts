@@ -2,7 +2,8 @@ import type { TellingRun } from "../../../tools/simulator/index.ts";
 import { passes } from "../message-path.setup.ts";
 import { calls, receives } from "../scene-steps.setup.ts";
 
-const [first, second] = ["client 1", "client 2"];
+const first = "client 1";
+const second = "client 2";
 const server = "server 1";
 
 const crosswise = [

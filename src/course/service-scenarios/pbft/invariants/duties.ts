@@ -87,7 +87,10 @@ export const noObstruction = (group: Group): AnyProperty =>
     port: linksPath,
     init: ({ nodes }) => ({ inboxes: nodes.map(() => []), tallies: nodes.map(() => new Map()) }),
     on({ inboxes, tallies }, { kind, node, args: [from, m], event }) {
-      if (kind === "crash") [inboxes[node], tallies[node]] = [[], new Map()];
+      if (kind === "crash") {
+        inboxes[node] = [];
+        tallies[node] = new Map();
+      }
       if (kind === "indication" && node !== group.liar && from !== node && isReplicaMessage(m))
         inboxes[node]!.push({ from: from as NodeId, m: m as ReplicaMessage<unknown>, event });
     },

@@ -67,7 +67,8 @@ export const executedIsCommitted = (group: Group): AnyProperty =>
             words.get(sequence)?.filter((one) => one.digest === digest) ?? [];
           const words = about(known[node]!);
           const reports = words.filter(({ view, from }) => view < 0 && from !== node).length;
-          const [commits, prepared] = [commitsInOneView(words), commitsInOneView(about(sent))];
+          const commits = commitsInOneView(words);
+          const prepared = commitsInOneView(about(sent));
           const executes = `process ${node} executes a batch under sequence number ${sequence}`;
           if (commits < group.quorum && reports <= group.f)
             report.violated(`${executes} with only ${commits} of ${group.quorum} commits in one view`, look.event);

@@ -45,7 +45,8 @@ export const keepsAcknowledged = (path: string): AnyProperty =>
     inspect({ nodes, counted }, look, report) {
       for (const node of nodes) recordCounted(counted, look, path, node);
       for (const node of nodes) {
-        const [server, end] = [stateAt(look, node, path), counted[node]];
+        const server = stateAt(look, node, path);
+        const end = counted[node];
         if (server === undefined || server.doubt !== undefined || end == null) continue;
         report.premise();
         if (!holds(look, node, path, durableLogAt(look, node, path), end))

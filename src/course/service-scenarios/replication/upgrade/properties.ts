@@ -31,7 +31,8 @@ const outcomeText = (outcome: ReturnType<typeof outcomeOf>): string =>
   outcome === "throws" ? outcome : `answers ${describe(outcome.answer)}`;
 
 const differenceIn = (what: () => string, old: Copy, next: Copy, call: (copy: Copy) => unknown): string | undefined => {
-  const [before, after] = [outcomeOf(() => call(old)), outcomeOf(() => call(next))];
+  const before = outcomeOf(() => call(old));
+  const after = outcomeOf(() => call(next));
   if (equal(before, after)) return undefined;
   return `for ${what()} the old version ${outcomeText(before)}, and the new one ${outcomeText(after)}`;
 };

@@ -57,7 +57,8 @@ const rolling = (setup: Setup, replicas: number): Setup => {
  * @throws UsageError.
  */
 export const upgradeScenario = (from: AnyScenario, to: AnyScenario): AnyScenario => {
-  const [old, next] = [versionOf(from, "old"), versionOf(to, "new")];
+  const old = versionOf(from, "old");
+  const next = versionOf(to, "new");
   const { name, version } = old.machine;
   if (next.machine.name !== name)
     throw new UsageError(

@@ -86,7 +86,8 @@ export const leasesOutlastClaims = (limits: StoreModelLimits): AnyProperty =>
 
 /** What a claim still has to report, given the model's state. */
 const owedByClaim = (store: ModelStore, call: Call, lock: LockRequest | null): string | null => {
-  const [lease, grant] = [leaseOf(call), grantOf(call)];
+  const lease = leaseOf(call);
+  const grant = grantOf(call);
   if (lease === undefined) return "never gets its lease";
   if (!store.leases.some((one) => one.lease === lease)) return `never learns that lease ${lease} has ended`;
   if (lock === null) return grant === undefined ? `never acquires lease ${lease}` : null;

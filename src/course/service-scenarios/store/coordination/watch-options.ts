@@ -99,7 +99,8 @@ const expectedOf = (plain: readonly StoreEvent[], { previous, only }: Options): 
 
 const firstDifference = (plain: Watched, other: Watched): string | undefined => {
   const isDue = ({ revision }: StoreEvent): boolean => revision <= Math.min(plain.until, other.until);
-  const [expected, got] = [expectedOf(plain.events, other.options).filter(isDue), other.events.filter(isDue)];
+  const expected = expectedOf(plain.events, other.options).filter(isDue);
+  const got = other.events.filter(isDue);
   const at = [...expected, ...got].findIndex((_, place) => !equal(expected[place], got[place]));
   if (at < 0) return undefined;
   const textOf = (event: StoreEvent | undefined): string =>

@@ -77,14 +77,18 @@ export const noObstruction = (): AnyProperty =>
     port: "log.links",
     init: ({ nodes }) => ({ nodes, inboxes: perNode(nodes, () => []), tallies: perNode(nodes, () => null) }),
     on({ nodes, inboxes, tallies }, { kind, node, args: [from, m], event }) {
-      if (kind === "crash") [inboxes[node], tallies[node]] = [[], null];
+      if (kind === "crash") {
+        inboxes[node] = [];
+        tallies[node] = null;
+      }
       if (kind === "indication" && nodes.includes(from as NodeId) && isHotStuffMessage(m))
         inboxes[node]!.push({ from: from as NodeId, m: m as HotStuffMessage<unknown>, event });
     },
     inspect({ nodes, inboxes, tallies }, look, report) {
       const n = nodes.length;
       for (const node of changedNodes(nodes, look)) {
-        const [replica, received] = [replicaAt(look, node), inboxes[node]!.splice(0)];
+        const replica = replicaAt(look, node);
+        const received = inboxes[node]!.splice(0);
         if (replica === undefined) continue;
         for (const one of received) {
           const omission = omissionOf(n, one, replica, look, node);

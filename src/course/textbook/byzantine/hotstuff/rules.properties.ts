@@ -159,7 +159,8 @@ export const votingRule = (): AnyProperty =>
     },
     inspect({ nodes, voters }, look, report) {
       for (const node of changedNodes(nodes, look)) {
-        const [voter, replica] = [voters[node]!, replicaAt(look, node)];
+        const voter = voters[node]!;
+        const replica = replicaAt(look, node);
         if (replica === undefined) continue;
         for (const { cast, isNew } of voter.fresh.splice(0)) {
           const { vote, event } = cast;

@@ -20,7 +20,8 @@ export const timeOfDayText = (wallMs: number): string => {
  */
 export const wallClockAt = (events: readonly TraceEvent[], node: NodeId, atMs: number): number => {
   const boot = events.find((event) => event.kind === "boot" && event.node === node)!;
-  let [wallMs, partsPerMillion] = [boot.wall! + atMs - boot.at, 0];
+  let wallMs = boot.wall! + atMs - boot.at;
+  let partsPerMillion = 0;
   for (const { name, data, at } of events) {
     const fault = data as Fault;
     if (name === "leap-second begin") wallMs -= leapSecondMs;

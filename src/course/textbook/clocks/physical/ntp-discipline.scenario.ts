@@ -13,7 +13,8 @@ import {
 import { type DisciplineRules, disciplinedClock } from "./disciplined-clock.ts";
 import { timeServer } from "./time-server.ts";
 
-const [server, client] = [0, 1];
+const server = 0;
+const client = 1;
 const pollMsUsual = 40;
 /** Maximum drift of the client's clock in parts per million. */
 const driftPartsPerMillionMax = 500;

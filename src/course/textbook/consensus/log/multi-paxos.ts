@@ -26,7 +26,8 @@ const awaitLeader = <C>(s: State<C>, io: Io<C>, config: Config): void => {
 
 /** Phase 1a: one prepare covers all slots from the first unchosen one. */
 const prepare = <C>(s: State<C>, io: Io<C>, config: Config): void => {
-  const [n, promised] = [io.nodes.length, io.disk.promised.value];
+  const n = io.nodes.length;
+  const promised = io.disk.promised.value;
   let ballot = (Math.floor(promised / n) + 1) * n + io.nodes.indexOf(io.self);
   if (config.bug === "id-before-round") ballot = io.self * 1_000_000 + (promised % 1_000_000) + 1;
   s.elections++;

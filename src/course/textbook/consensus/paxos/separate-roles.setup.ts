@@ -29,7 +29,8 @@ export const acceptorIds: readonly NodeId[] = [1, 2, 3];
 export const acceptorNames: readonly string[] = acceptorIds.map((node) => `acceptor ${node}`);
 export const majority: number = majorityOf(acceptorIds.length);
 
-const [idOfA, idOfB] = [0, 4];
+const idOfA = 0;
+const idOfB = 4;
 
 /** A has the odd ballots, and B the even ones. */
 export const ownerOf = (ballot: Ballot): NodeId => (ballot % 2 === 1 ? idOfA : idOfB);

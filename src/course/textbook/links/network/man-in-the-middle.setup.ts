@@ -6,7 +6,9 @@ import { assumptionsScenario } from "../../models/roll-call.scenario.ts";
 import { rollCall } from "../../models/roll-call.ts";
 import { type Addressed, authenticatedLink } from "../authenticated-link.ts";
 
-const [ann, cat, mallory] = [0, 2, 3];
+const ann = 0;
+const cat = 2;
+const mallory = 3;
 
 type Packet = Signed<Addressed<{ readonly kind: "ping" | "pong"; readonly round: number }>>;
 

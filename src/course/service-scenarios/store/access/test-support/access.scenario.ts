@@ -50,7 +50,9 @@ const drawPermission = (draw: Draw, role: string): AccessChange => ({
 });
 
 const drawChange = (draw: Draw): AccessChange => {
-  const [user, role, serial] = [draw.pick("user", users), draw.pick("role", roles), draw.pick("serial", ["2", "4"])];
+  const user = draw.pick("user", users);
+  const role = draw.pick("role", roles);
+  const serial = draw.pick("serial", ["2", "4"]);
   return draw.pick<AccessChange>("change", [
     { kind: "revoke role", user, role },
     { kind: "grant role", user, role: draw.pick("granted", [role, operatorRole]) },

@@ -81,7 +81,8 @@ export const queriesFollowRights = (limits: StoreModelLimits, senders: Senders):
       if (asked.kind !== "query" || record.kind !== "result" || record.outcome.kind !== "answer") return;
       const { result, index } = record.outcome;
       const position = positionAt(s, index);
-      const [rules, { store }] = [s.rules[position]!, s.versions[position]!];
+      const rules = s.rules[position]!;
+      const { store } = s.versions[position]!;
       if (rules.isEnabled) report.premise();
       const why = modelRefusal(rules, store, senders.get(node)!, asked.query);
       const due =
