@@ -7,18 +7,12 @@ export type Shape<Of> = { readonly [Name in keyof KnownOptions<Of>]: string };
 
 const typeOf = (value: unknown): string => (Array.isArray(value) ? "array" : value === null ? "null" : typeof value);
 
-/** A mistake in a lesson, whose message begins with where it is. */
-export class PlacedError extends UsageError {
-  readonly place: string;
-
-  constructor(place: string, sentence: string) {
-    super(`${place}: ${sentence}`);
-    this.place = place;
-  }
-}
+/** The error for a mistake in a lesson. Its field `place` is where its message says that the mistake is. */
+export const placedError = (place: string, sentence: string): UsageError =>
+  Object.assign(new UsageError(`${place}: ${sentence}`), { place });
 
 export const refuseUnless = (isRight: boolean, place: string, sentence: string): void => {
-  if (!isRight) throw new PlacedError(place, sentence);
+  if (!isRight) throw placedError(place, sentence);
 };
 
 /** A scenario has the field `labels`, so authors expect it in a picture too. */

@@ -9,7 +9,7 @@ import type { Input, Move, Task } from "./moves.ts";
 import type { Picture } from "./picture.ts";
 import type { PreparedRun } from "./prepare-run.ts";
 import { idOf } from "./select-messages.ts";
-import { verbTexts } from "./verb-texts.ts";
+import { startText, verbTexts } from "./verb-texts.ts";
 
 type TaskVerb = keyof typeof verbTexts | "request";
 
@@ -165,7 +165,7 @@ const targetOf = (candidate: Candidate, wanted: readonly Act[], { hint, button, 
     if (verb === "request") return { verb, text: button!, answer };
     // If only the right target had the task's own button, that would give it away.
     const isRenamed = wanted.some(([other]) => other === verb);
-    return { verb, text: (isRenamed && button) || (verb === "restart" && isNew ? "Start" : verbTexts[verb]), answer };
+    return { verb, text: (isRenamed && button) || (verb === "restart" && isNew ? startText : verbTexts[verb]), answer };
   });
   return { id, name, acts };
 };

@@ -8,3 +8,6 @@ export const verbTexts = {
   "cut off": "Cut off",
   reconnect: "Reconnect",
 } as const;
+
+/** A process that has never run is started, not restarted. */
+export const startText = "Start";

@@ -1,17 +1,31 @@
 import { effect, type ReadonlySignal, untracked } from "@preact/signals";
 import { save } from "../../page/save-file.ts";
 import type { Assignment, Compiled, Files } from "./assignment.ts";
-import { browserWork } from "./browser-work.ts";
 import { Editor } from "./editor.ts";
 import { FileSet } from "./file-set.ts";
 import { packed } from "./hand-in-files.ts";
 import { LanguageSupport } from "./language-support.ts";
 import { movedLine } from "./moved-line.ts";
-import type { SavedWork } from "./saved-work.ts";
+import { SavedWork } from "./saved-work.ts";
 import type { CompilerCalls } from "./worker/messages.ts";
 import { WorkerClient } from "./worker-client.ts";
 
 export type { Assignment, Compiled };
+
+let work: SavedWork | undefined;
+
+/** The work in this browser. It outlives the page of an exercise, because it may hold text that could not be stored. */
+const browserWork = (): SavedWork => {
+  if (work !== undefined) return work;
+  const opened = new SavedWork(() => localStorage);
+  // A page gets no `storage` events while it is in the browser's back-forward cache.
+  for (const name of ["storage", "pageshow"]) addEventListener(name, () => opened.synchronize());
+  addEventListener("beforeunload", (event) => {
+    if (opened.hasUnsaved.value) event.preventDefault();
+  });
+  work = opened;
+  return opened;
+};
 
 const newCompiler = (): WorkerClient<CompilerCalls> => new WorkerClient("compiler-worker.js");
 

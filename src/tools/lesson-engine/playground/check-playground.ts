@@ -1,7 +1,7 @@
 import { type Blueprint, blueprintOf } from "../../../model/contract/stack.ts";
 import { childPath } from "../../../model/runtime/program.ts";
 import { UsageError } from "../../simulator/index.ts";
-import { checkOneOf, checkShape, PlacedError, refuseUnless, type Shape } from "../check-shape.ts";
+import { checkOneOf, checkShape, placedError, refuseUnless, type Shape } from "../check-shape.ts";
 import { checkSetting } from "../validate-lesson.ts";
 import { type Arena, arenaOf, isValueOf, type Venue } from "./arena.ts";
 import type { Clip, Session } from "./clip.ts";
@@ -198,8 +198,8 @@ const within = (place: string, check: () => void): void => {
   try {
     check();
   } catch (error) {
-    const isPlaced = error instanceof PlacedError && error.place.startsWith(place);
-    throw error instanceof UsageError && !isPlaced ? new PlacedError(place, error.message) : error;
+    const isPlaced = (error as { readonly place?: string } | null)?.place?.startsWith(place) === true;
+    throw error instanceof UsageError && !isPlaced ? placedError(place, error.message) : error;
   }
 };
 

@@ -4,7 +4,7 @@ import { microseconds, type Snapshot } from "../../simulator/index.ts";
 import { isTraitor, lastCrashOf, unless, whyNotDrop, whyNotRestart } from "../forbidden-moves.ts";
 import { laneOf, processOf } from "../label-events.ts";
 import { crashes, cutsOff, heals, type Move, starts } from "../moves.ts";
-import { verbTexts } from "../verb-texts.ts";
+import { startText, verbTexts } from "../verb-texts.ts";
 import type { Offer } from "./clip.ts";
 import type { LiveRun } from "./live-run.ts";
 import type { Lie, ShownTimer, Verb } from "./playground.ts";
@@ -186,7 +186,7 @@ const lifeDraft = (run: LiveRun, node: number, name: string, snapshot: Snapshot)
   if (snapshot.isUp(node))
     return { verb: "crash", text: verbTexts.crash, told: "", take: () => run.make(crashes(process)) };
   const whyNot = whyNotRestart(run.arena.prepared, node, name, snapshot);
-  const text = lastCrashOf(node, snapshot) === undefined ? "Start" : verbTexts.restart;
+  const text = lastCrashOf(node, snapshot) === undefined ? startText : verbTexts.restart;
   return { verb: "restart", text, told: "", whyNot, take: () => run.make(starts(process)) };
 };
 
