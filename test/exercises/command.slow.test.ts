@@ -23,6 +23,27 @@ describe("exercise start", () => {
     expect(task.split("\n").filter(({ length }) => length > 80)).toEqual([]);
   });
 
+  it("writes a teacher's starting file, and a task with the model, the properties, the tests and the imports", () => {
+    const dir = join(folder, "teacher");
+    const own = writeHandIn(
+      dir,
+      "own.ts",
+      'import { findExercise } from "quorate";\nexport default findExercise("key-value");',
+    );
+    const { stdout } = quorate(["exercise", "start", own, "--dir", dir]);
+    expect(stdout).toMatch(/key-value\.ts.* --exercise .*own\.ts/);
+    const task = readFileSync(join(dir, "key-value.md"), "utf8").replace(/\s+/g, " ");
+    const parts = [
+      "check key-value.ts --exercise own.ts",
+      "Network `fair-loss`",
+      "(KV3)**, safety",
+      "Needs `basic`",
+      "`majorityOf`",
+      'It may import "quorate/lab-raft"',
+    ];
+    for (const part of parts) expect(task).toContain(part);
+  });
+
   it("writes nothing if one of its files exists", async () => {
     writeFileSync(join(folder, "vector-clocks.md"), "my notes");
     const finished = await quorateHere(["exercise", "start", "vector-clocks", "--dir", folder]);

@@ -101,6 +101,11 @@ it("the manual lists every exercise in its order, with its system model", () => 
   expect(stated).toEqual(actual);
 });
 
+it("a hand-in must export the stacks that its task names", () => {
+  const service = exercises.find(({ name }) => name === "key-value")!;
+  expect(() => handInScenario(service, { ...idleHandIn(service), server: {} })).toThrow('export a stack as "server"');
+});
+
 it("only the two services may import the lab's Raft", () => {
   const supplied = exercises.flatMap(({ name, mayImport = {} }) =>
     Object.keys(mayImport).map((one) => `${name} ${one}`),

@@ -164,7 +164,12 @@ export const course = {
   "exercise start": {
     sources: ["src/cli/commands/learn/exercise/", "src/course/textbook/*exercise/texts.ts"],
     works: [
-      ...tests("test/exercises/command.slow.test.ts", "writes the starting file of", "lists the exercises"),
+      ...tests(
+        "test/exercises/command.slow.test.ts",
+        "writes the starting file of",
+        "writes a teacher's starting file",
+        "lists the exercises",
+      ),
       "test/e2e/cli/transcripts.slow.test.ts: the transcript of exercise",
     ],
     refuses: tests(

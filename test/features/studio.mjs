@@ -18,7 +18,7 @@ export const studio = {
         "a touch on a term",
       ),
       "src/studio/playground/draw-ring.test.ts",
-      "test/web/step-motion.test.ts: a step plays to its still picture",
+      ...tests("test/web/step-motion.test.ts", "a step plays to its still picture", "the arcs of all timers"),
     ],
     refuses: [
       "test/web/lessons.test.ts: a question stops the arrow key",

@@ -231,6 +231,9 @@ it("code in the sandbox reaches neither the network nor the page's origin, altho
 
 it("a teacher's exercise is listed, and graded in the page", async () => {
   const page = await open(urlOf("exercises"), still);
+  await page.locator(".exercises").waitFor();
+  const links = await page.locator(".exercises a").evaluateAll((all) => all.map((one) => one.getAttribute("href")));
+  expect(links).toEqual([...exercises, { name: "greeting" }].map(({ name }) => `#exercise/${name}`));
   await page.getByRole("link", { name: "Greet everyone" }).click();
   const starter = /const starter = `([^`]*)`/.exec(readFileSync(greetingFile, "utf8"))![1]!;
   await write(

@@ -199,8 +199,10 @@ describe.each([
 
   it("gives a lecturer's lesson a playground with a goal, or runs the one that it describes", async () => {
     const page = await open(`${urls[site]}#lesson/plain/play`, { viewport, reducedMotion: "reduce" });
+    expect(await page.locator(".verdicts li").textContent()).toMatch(/^✔.*: nothing is waiting\./);
     await press(page, mouse, /^p0: broadcast/);
     await choose(listed(page, /to p1/), mouse, "Deliver now");
+    expect(await page.locator(".verdicts li").textContent()).toContain(": not yet.");
     await choose(spot(page, "p0"), mouse, "Crash");
     await choose(listed(page, /to p2/), mouse, "Drop");
     await playFast(page);

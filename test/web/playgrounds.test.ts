@@ -150,6 +150,7 @@ it("the mouse alone wins a goal, and the front page shows the stored win", async
   await press(page, mouse, "Alice writes");
   await choose(spot(page, /from Alice to replica 3/), mouse, "Drop");
   await playToRest(page, mouse);
+  expect(await page.locator(".verdicts").textContent()).toContain(": no violation so far.");
   await press(page, mouse, "Bob reads");
   await choose(spot(page, /from Bob to replica 3/), mouse, "Deliver now");
   await choose(spot(page, /from replica 3 to Bob/), mouse, "Deliver now");
@@ -206,6 +207,9 @@ it("“Show me” reaches the goal, but is not a win, even through Undo", async 
 
 it("a goal can't be called impossible before a move, and a reset is no move", async () => {
   const page = await quorums();
+  const [goal] = playgroundOf(lessons.find(({ id }) => id === "quorums")!)!.playground.goals;
+  await press(page, mouse, "Hint");
+  expect(await page.locator(".goal .hint").textContent()).toBe(goal!.hint);
   await press(page, mouse, "Reset");
   await press(page, mouse, "It can't be done");
   expect(await page.locator(".goal").textContent()).toContain("Try it first.");
@@ -293,6 +297,14 @@ it("undo takes a move back, and a shared link gives the same state", async () =>
     await press(one, enter, "Undo");
     expect(await stateOf(one)).toEqual(sent);
   }
+  for (const [key, pace] of [
+    ["k", "playing"],
+    ["Space", "paused"],
+  ] as const) {
+    await page.evaluate("document.activeElement.blur()");
+    await page.keyboard.press(key);
+    await page.locator(`.playground[data-pace=${pace}]`).waitFor();
+  }
   await other.keyboard.press(".");
   await expect.poll(() => stateOf(other)).not.toEqual(sent);
   await other.keyboard.press("u");
@@ -341,6 +353,10 @@ it.each(["Diagram", "Cluster"])("%s: a message is drawn from one process to anot
   const [from, to] = await Promise.all([lanes.first(), lanes.last()].map((one) => one.getAttribute("aria-label")));
   await listed(page, new RegExp(`from ${from} to ${to}`)).waitFor();
   expect(await page.getByRole("dialog").count()).toBe(0);
+  await settled(page);
+  await lanes.last().press("Enter");
+  await buttonOf(page.getByRole("dialog"), new RegExp(`to ${from}`)).click();
+  await listed(page, new RegExp(`from ${to} to ${from}`)).waitFor();
 });
 
 it("the time limit of a run does not count the download of its lesson", async () => {

@@ -184,7 +184,10 @@ it("a sentence appears with its event and lights it up, the student can go back,
 it.each(["Cluster", "Diagram"])("%s: a wrong move gets an answer, and the right one goes on", async (view) => {
   const page = await open(stepUrl("paxos/3"));
   await page.locator(".task").waitFor();
-  await click(page, view);
+  for (const chosen of [view === "Cluster" ? "Diagram" : "Cluster", view]) {
+    await click(page, chosen);
+    expect((await page.locator(".space-time .process").count()) > 0).toBe(chosen === "Cluster");
+  }
   await page.keyboard.press("PageDown");
   await page.getByRole("button", { name: "acceptor 3", exact: true }).click();
   await click(page, "Crash");

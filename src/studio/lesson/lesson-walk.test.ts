@@ -168,6 +168,16 @@ it("a student's own moves win a goal, can be undone, and are in the link up to t
   expect(store.playback.session.value).toEqual({ goal: undefined, values: {}, seed: 2, actions: [] });
 });
 
+it("a move at an earlier time replaces the later moves", async () => {
+  const store = walkAt({}).playground!;
+  await store.open(
+    sessionText({ session: { ...solution, actions: [1, 20].map((atUs) => ({ ...drop, atUs })) }, atUs: 30 }),
+  );
+  await store.seek(10);
+  await store.act(drop);
+  expect(store.playback.session.value.actions.map(({ atUs }) => atUs)).toEqual([1, 11]);
+});
+
 it("a run takes 500 moves, and no more", async () => {
   const store = walkAt({}).playground!;
   const actions = Array.from({ length: 499 }, (_, at) => ({ ...drop, atUs: at + 1 }));

@@ -4,7 +4,7 @@ import type { Character, Picture } from "../../tools/lesson-engine/index.ts";
 import { sceneryOf } from "../../tools/lesson-engine/place.ts";
 import type { Shape } from "../../tools/trace/svg/markup.ts";
 import { pagePalette } from "../lesson/page-palette.ts";
-import { type Cluster, drawProcesses } from "./draw-ring.ts";
+import { type Cluster, drawDisc, drawProcesses } from "./draw-ring.ts";
 import { backdropOf } from "./draw-scenery.ts";
 
 const names = ["a", "b", "c"];
@@ -69,4 +69,11 @@ it("the arcs of timers of different lengths have one scale", () => {
     attributes["class"] === "timer" ? attributes["stroke-dasharray"] : [],
   );
   expect(arcs).toEqual(["0.8 1", "0.3 1", "0.2 1"]);
+});
+
+it("a request travels as a filled disc, and a reply as a hollow one", () => {
+  const origin = { x: 0, y: 0 };
+  const discs = [false, true].map((isReply) => drawDisc({ tone: "blue", isReply }, origin, origin, 9));
+  const fills = allIn(discs, "circle").map(({ attributes }) => attributes["fill"]);
+  expect(fills).toEqual([pagePalette.blue, pagePalette.surface]);
 });

@@ -1,3 +1,4 @@
+import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { get } from "node:http";
@@ -5,7 +6,6 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterAll, describe, expect, it, onTestFinished } from "vitest";
 import { exerciseFiles } from "../../../src/cli/commands/learn/studio/exercise-files.ts";
-import { ownCourse } from "../../../src/cli/commands/learn/studio/own-lessons.ts";
 import { startStudio } from "../../../src/cli/commands/learn/studio/studio-server.ts";
 import { exercises } from "../../../src/course/lab/exercises/index.ts";
 import { traceFormat } from "../../../src/model/index.ts";
@@ -176,28 +176,10 @@ describe("quorate studio --exercises", () => {
       expect(guide).toMatch(/## The module.*io\.timers.*io\.disk|## The module.*io\.disk.*io\.timers/s);
   });
 
-  it("ends a lecturer's lesson with the exercises that name it, and sorts the lessons by their numbers", async () => {
-    const lessonOf = (id: string, number: number) =>
-      exampleLesson.replace("sender-crashes", id).replace("number: 1,", `number: ${number}, playground: false,`);
-    const folder = folderWith({ "a.ts": lessonOf("later", 2), "b.ts": lessonOf("earlier", 1) });
-    const exercise = { ...exercises[0]!, lesson: "later" };
-    const { lessons } = await ownCourse([join(folder, "a.ts"), join(folder, "b.ts")], [{ exercise, code: "" }]);
-    expect(lessons).toMatchObject([
-      { id: "earlier", exercises: [] },
-      { id: "later", exercises: [{ name: exercise.name }] },
-    ]);
-  });
-
-  it("refuses a file that imports a module of Node", async () => {
+  it("refuses a file that imports a module of Node", () => {
     const text = `import "node:os"; import { findExercise } from "quorate"; export default findExercise("vector-clocks");`;
     const folder = folderWith({ "own.ts": text });
-    const finished = await quorateHere([
-      "studio",
-      "--out",
-      join(folder, "site"),
-      "--exercises",
-      join(folder, "own.ts"),
-    ]);
+    const finished = quorate(["studio", "--out", join(folder, "site"), "--exercises", join(folder, "own.ts")]);
     expect(finished).toMatchObject({ status: 64, stderr: expect.stringContaining("node:os") });
   });
 });
@@ -205,7 +187,7 @@ describe("quorate studio --exercises", () => {
 describe("quorate studio --lessons", () => {
   const changed = (from: string, to: string, text = exampleLesson) => text.replace(from, to);
 
-  it.each([
+  const faults: readonly (readonly [what: string, text: string, sentence: RegExp])[] = [
     ["a syntax error", "export const lesson = {", /my\.lesson\.ts:1/],
     ["no lesson", "export const one = 1;", /exports no lesson/],
     ["the id of a lesson of the course", changed("sender-crashes", "paxos"), /already a lesson "paxos"/],
@@ -246,14 +228,28 @@ describe("quorate studio --lessons", () => {
       changed('{ kind: "drop", to: "p2" },', "", examplePlayground),
       /goal disagree: the solution misses its goal/,
     ],
-  ])("refuses a file with %s, and writes nothing", async (_, text, sentence) => {
-    const folder = folderWith({ "crash.lesson.ts": exampleLesson, "my.lesson.ts": text });
-    const { status, stderr } = await quorateHere([
-      "studio",
-      "--out",
-      join(folder, "site"),
-      join(folder, "my.lesson.ts"),
-    ]);
+  ];
+
+  /**
+   * Runs the command for each fault in one child process, since its start takes far longer than a refusal. In this process,
+   * the hooks that load a user's file would also load the later test files.
+   */
+  const refuseAll = () => {
+    const folders = faults.map(([, text]) => folderWith({ "crash.lesson.ts": exampleLesson, "my.lesson.ts": text }));
+    const script = `import { runCommandLine } from "${new URL("../../../dist/cli/command-line.js", import.meta.url)}";
+      for (const folder of process.argv.slice(2)) {
+        const status = await runCommandLine(["studio", "--out", folder + "/site", folder + "/my.lesson.ts"]);
+        process.stderr.write("\\0" + status + "\\0");
+      }`;
+    const main = join(folderWith({ "main.mjs": script }), "main.mjs");
+    const parts = spawnSync(process.execPath, [main, ...folders], { encoding: "utf8" }).stderr.split("\0");
+    return folders.map((folder, at) => ({ folder, stderr: parts[2 * at]!, status: Number(parts[2 * at + 1]) }));
+  };
+  let refusals: ReturnType<typeof refuseAll> | undefined;
+
+  it.each(faults)("refuses a file with %s, and writes nothing", (what, _text, sentence) => {
+    refusals ??= refuseAll();
+    const { folder, status, stderr } = refusals[faults.findIndex(([other]) => other === what)]!;
     expect([status, stderr.replace(/\s+/g, " ")]).toEqual([64, expect.stringMatching(sentence)]);
     expect(namesIn(folder)).toEqual(["crash.lesson.ts", "my.lesson.ts"]);
   });
@@ -261,21 +257,38 @@ describe("quorate studio --lessons", () => {
   const publish = (files: Record<string, string>) => {
     const folder = folderWith(files);
     const out = join(folder, "site");
-    const { status, stdout, stderr } = quorate(["studio", "--out", out, "--json", join(folder, "own/my.lesson.ts")]);
+    const own = "own/exercise.ts" in files ? ["--exercises", join(folder, "own/exercise.ts")] : [];
+    const { status, stdout, stderr } = quorate([
+      "studio",
+      "--out",
+      out,
+      "--json",
+      join(folder, "own/my.lesson.ts"),
+      ...own,
+    ]);
     expect(status, stderr).toBe(0);
     const names: readonly string[] = JSON.parse(stdout).files;
     const read = (part: string) =>
       names.flatMap((name) => (name.includes(part) ? readFileSync(join(out, name), "utf8") : []));
-    const [{ playground }] = JSON.parse(read("own-lessons.json")[0]!);
-    return { stderr: stderr.replace(/\s+/g, " "), playground, modules: read("/lessons/"), all: read("") };
+    const lessons = JSON.parse(read("own-lessons.json")[0]!);
+    const [{ playground }] = lessons;
+    return { stderr: stderr.replace(/\s+/g, " "), lessons, playground, modules: read("/lessons/"), all: read("") };
   };
 
   it("publishes the code of a playground without comments, local paths or source maps", () => {
-    const { stderr, playground, modules, all } = publish({
+    const { stderr, lessons, playground, modules, all } = publish({
       "private-folder/words.cjs": 'exports.greeting = "good morning"; // a private remark',
       "own/my.lesson.ts": `import words from "../private-folder/words.cjs";
-        ${changed("runs: [", "keywords: [words.greeting], runs: [")}`,
+        ${changed("runs: [", "keywords: [words.greeting], runs: [")}
+        export const another = { ...lesson, id: "later", number: 2, playground: false };`,
+      "own/exercise.ts": `import { findExercise } from "quorate";
+        export default { ...findExercise("vector-clocks"), lesson: "later" };`,
     });
+    // The lessons are in the order of their numbers, and each has the exercises that name it.
+    expect(lessons).toMatchObject([
+      { id: "sender-crashes", exercises: [] },
+      { id: "later", exercises: [{ name: "vector-clocks" }] },
+    ]);
     expect([stderr, playground.goals.length, modules]).toEqual(["", 1, [expect.stringContaining("good morning")]]);
     // The editor's compiler writes source maps, so only a line that begins with the comment names one.
     for (const secret of [root, "private-folder", "private remark", "\n//# sourceMappingURL"])

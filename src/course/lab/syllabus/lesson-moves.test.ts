@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { property } from "../../../tools/checkers/index.ts";
+import { slideOf } from "../../../tools/lesson-engine/draw/draw-slide.ts";
 import {
   allArrive,
   alsoChecking,
@@ -19,6 +20,7 @@ import {
   type LessonStep,
   loses,
   type Move,
+  type Picture,
   starts,
   summary,
   type Task,
@@ -272,6 +274,13 @@ describe("the steps of a lesson", () => {
   it("take a millisecond for each move, and deliver not even a message to its own sender", () => {
     const { figure } = frameOf([broadcast, arrives("p0", "p1"), arrives("p0", "p0"), arrives("p0", "p2")], reliable);
     expect(figure.times.map(({ text }) => text)).toEqual(["1", "2", "3", "4"]);
+  });
+
+  it("have the picture's main part, and in the diagram a character only for a lane that names one", () => {
+    const picture: Picture = { main: "state", place: (lane) => (lane === "p1" ? { as: "phone" } : {}) };
+    const shown = showSteps({ ...lessonOf([broadcast], {}), picture }, () => "");
+    expect(shown.frames[0]!.main).toBe("state");
+    expect(slideOf(shown, shown.frames[0]!).match(/<g data-id="lane \d"/g)).toEqual(['<g data-id="lane 1"']);
   });
 
   it("may violate another property only in a run with a condition or a bug", () => {
