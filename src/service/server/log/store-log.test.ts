@@ -16,12 +16,14 @@ const leading = () => {
 
 const user = "ann";
 const role = "shop";
+const password = `scrypt$${"s".repeat(22)}$${"k".repeat(43)}`;
+const digest = "d".repeat(43);
 
 it.each<[Pick<AccessChange, "kind"> & Record<string, unknown>, string]>([
   [{ kind: "enable" }, "enabled access control"],
-  [{ kind: "add user", user, password: "HASH" }, 'added user "ann"'],
+  [{ kind: "add user", user, password }, 'added user "ann"'],
   [{ kind: "delete user", user }, 'deleted user "ann"'],
-  [{ kind: "set password", user, password: "HASH" }, 'changed the password of user "ann"'],
+  [{ kind: "set password", user, password }, 'changed the password of user "ann"'],
   [{ kind: "set password", user, password: null }, 'removed the password of user "ann"'],
   [{ kind: "grant role", user, role }, 'granted role "shop" to user "ann"'],
   [{ kind: "revoke role", user, role }, 'revoked role "shop" from user "ann"'],
@@ -43,8 +45,8 @@ it.each<[Pick<AccessChange, "kind"> & Record<string, unknown>, string]>([
 it("disabling access control is a warning, and tokens and replayed changes have no line", async () => {
   const { lines, change } = leading();
   await change({ kind: "disable" });
-  await change({ kind: "keep token", digest: "DIGEST" });
-  await change({ kind: "renew token", digest: "DIGEST" });
+  await change({ kind: "keep token", digest });
+  await change({ kind: "renew token", digest });
   await change({ kind: "enable" }, { kind: "done" }, 9);
   expect(lines).toEqual(["warn an unidentified client disabled access control"]);
 });
