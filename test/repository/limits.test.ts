@@ -2,9 +2,11 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
+import { dialDefinitions } from "../../src/tools/simulator/scenario/settings.ts";
 import { constantIn } from "./constant-in.ts";
 
-// Checks that each constant in docs/reference/limits.md exists in the stated file with the stated value.
+// Checks that each constant in docs/reference/limits.md exists in the stated file with the stated value, and likewise
+// some numbers of other pages.
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
 const page = readFileSync(join(root, "docs", "reference", "limits.md"), "utf8");
@@ -71,4 +73,13 @@ const statedNumbers: readonly (readonly [page: string, words: string, file: stri
 it.each(statedNumbers)("docs/%s.md says “%s”, as src/%s.ts does", (name, words, file, constant, value) => {
   expect(readFileSync(join(root, "docs", `${name}.md`), "utf8").replace(/\s+/g, " ")).toContain(words);
   expect(constantIn(readFileSync(join(root, "src", `${file}.ts`), "utf8"), constant)).toBe(value);
+});
+
+it("the settings have the defaults that docs/verify/faults.md lists", () => {
+  const rows = [...readFileSync(join(root, "docs/verify/faults.md"), "utf8").matchAll(/^\| (`.*`) \| ([\d., ]+) \|/gm)];
+  const listed = rows.flatMap(([, names, values]) =>
+    names!.match(/\w+/g)!.map((name, at) => [name, { default: Number(values!.split(", ")[at]!.replace(",", "")) }]),
+  );
+  expect(listed).toHaveLength(11);
+  expect(dialDefinitions).toMatchObject(Object.fromEntries(listed));
 });

@@ -203,6 +203,13 @@ it("a write that waits for disk space is named, although the sync of an earlier 
   expect(text).toMatch(/ 20 +· +a write waits for disk space/);
 });
 
+it("names a write that is not durable yet, if its process has gone on", () => {
+  const build = new TraceBuilder(["ann", "bob"]);
+  build.add("disk", 0, { name: "write", at: 10, data: [{ kind: "set", path: "", name: "vote", value: 1 }] });
+  build.add("deliver", 0, { peer: 1, data: "hi", cause: build.add("send", 1, { peer: 0, data: "hi" }) });
+  expect(drawnWhole(build)).toContain("What ann wrote at 10 ms is not durable yet: disk.vote = 1.");
+});
+
 describe("a process that gives up after some retries", () => {
   const retrying = (
     retriesMax: number,

@@ -4,7 +4,9 @@ import type { Links, Module, SystemModel } from "../../../model/index.ts";
 import { network, stack } from "../../../model/index.ts";
 import { property } from "../../checkers/index.ts";
 import { runCampaign } from "../campaign/campaign.ts";
+import { sourceAt } from "../campaign/run-sources.ts";
 import { runOnce } from "../engine/run.ts";
+import { isByRoundEdit } from "../faults/rounds/round-runs.ts";
 import { runSaved, saveRun, writeSavedRun } from "../replay/saved-run.ts";
 import { type Prepared, prepare } from "../scenario/prepare.ts";
 import type { Setup } from "../scenario/scenario.ts";
@@ -236,10 +238,37 @@ describe("a search with the faults of disks and clocks", () => {
     },
   };
 
+  it("makes the request setBackRequest at every process whose disk is set back", () => {
+    const upon = { ...stamper.upon, request: { restored: () => undefined } };
+    const faults = { crashes: 0, setBacks: 1, setBackRequest: "restored" };
+    const more = { stack: stack({ ...stamper, upon }, { links: network() }), faults };
+    const runs = tracedRuns(prepare(polling(100, weakest, more as Partial<Setup>)), 12);
+    const notified = runs.map(
+      ({ trace }) => new Set(trace!.events.flatMap(({ name, node }) => (name === "restored" ? [node] : []))).size,
+    );
+    expect(new Set(notified)).toEqual(new Set([0, 3]));
+  });
+
   // Replay strings rely on this. It also notices any change to the shares and ranges from which faults are drawn.
   it("has the hash that it had in 0.5.0", () => {
     const faults = { crashes: 2, fullDisks: 1, lastingFullDisks: 3, damagedDisks: 2, clockSteps: 1, clockDrifts: 1 };
     const scenario = polling(100, weakest, { stack: stack(stamper, { links: network() }), faults } as Partial<Setup>);
     expect(runCampaign(prepare(scenario), { runs: 80, shrinkRunsMax: 0 }).hash).toBe(125_234_943);
+  });
+});
+
+describe("the kind of a run", () => {
+  const seedsOf = (kind: "plain" | "by round", hasRounds: boolean): readonly number[] =>
+    Array.from({ length: 16 }, (_, at) => sourceAt(1, at, hasRounds)).flatMap((source) => {
+      if (source.kind !== "seed") return [];
+      const isOfKind = kind === "plain" ? source.edits.length === 0 : source.edits.some(isByRoundEdit);
+      return isOfKind ? source.seed : [];
+    });
+
+  it("the seeds 1, 5, 9 and so on give plain runs", () => expect(seedsOf("plain", true)).toEqual([1, 5, 9, 13]));
+
+  it("with roundOf, the even seeds after the first ten runs draw faults for each round", () => {
+    expect(seedsOf("by round", true)).toEqual([12, 14, 16]);
+    expect(seedsOf("by round", false)).toEqual([]);
   });
 });

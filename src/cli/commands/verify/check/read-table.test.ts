@@ -13,6 +13,7 @@ it("reads cells as JSON or else as text, and an empty one as null", () => {
     "0,get,a,,007,5,6",
     "0,get,a,,9007199254740993,7,8",
     "0,get,a,,NULL,9,10",
+    "0,get,a,,\\N,11,12",
   ];
   expect(valuesOf([header, ...rows].join("\n"))).toEqual([
     [[1, 2], true],
@@ -20,8 +21,15 @@ it("reads cells as JSON or else as text, and an empty one as null", () => {
     [null, "007"],
     [null, "9007199254740993"],
     [null, null],
+    [null, null],
   ]);
 });
+
+it.each([",", ";", "\t", "|"])("finds the separator %j", (separator) =>
+  expect(valuesOf(`${header}\n0,put,a,1,,1,2\n0,get,a,,1,3,4`.replaceAll(",", separator))).toEqual(
+    valuesOf(`${header}\n0,put,a,1,,1,2\n0,get,a,,1,3,4`),
+  ),
+);
 
 it("keeps digits as text if they are appended to, and the empty text if the table tells it from null", () => {
   expect(valuesOf(`${header}\n0,append,a,1,,1,2\n0,get,a,,12,3,4\n0,get,b,,"",5,6`)).toEqual([

@@ -128,3 +128,17 @@ it("with f = 0, a verdict of holds says that no traitor ran", () => {
   expect(new Set(notTriedWith(0))).toEqual(new Set([true]));
   expect(new Set(notTriedWith(1))).toEqual(new Set([false]));
 });
+
+it.each([true, false])("traitors can sign as an identity that is no process only with `outsider` (%s)", (outsider) => {
+  const module = credulous();
+  const deliver: typeof module.upon.links.deliver = (_s, io, from, m) => {
+    if (typeof m === "object" && io.verify(m) && m.signer === nodes.length) io.up.heard(from, m.body);
+  };
+  const wary = stack({ ...module, upon: { ...module.upon, links: { deliver } } }, { links: network() });
+  const setup = { n: 4, f: 1, stack: wary, faults: { outsider, behaviours: ["fabricate" as const] } };
+  const [verdict] = runCampaign(prepare(talking(model, scripts, setup, [consistency])), {
+    runs: 30,
+    shrinkRunsMax: 0,
+  }).verdicts;
+  expect(verdict!.exercised > 0).toBe(outsider);
+});
