@@ -121,7 +121,7 @@ export const studio = {
 
   // The lab in a browser
   "studio: the engine": {
-    sources: ["src/studio/engine/", "src/studio/diagram/"],
+    sources: ["src/studio/engine/", "src/studio/diagram/", "src/tools/trace/scene/"],
     works: [
       "src/studio/engine/engine.test.ts",
       "src/studio/engine/picture-of-run.slow.test.ts",
@@ -130,7 +130,13 @@ export const studio = {
     refuses: "src/studio/engine/examples.slow.test.ts: a timed example",
   },
   "studio: the lab and its runs": {
-    sources: ["src/studio/page/", "src/studio/diagram/", "src/studio/*.css", "src/studio/index.html"],
+    sources: [
+      "src/studio/page/",
+      "src/studio/diagram/",
+      "src/tools/trace/diagram/",
+      "src/studio/*.css",
+      "src/studio/index.html",
+    ],
     works: [
       "test/web/lab.test.ts: the lab finds what the command finds",
       ...tests(

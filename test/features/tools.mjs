@@ -379,8 +379,9 @@ export const tools = {
     refuses: "src/tools/trace/file/trace-file.test.ts: the error for malformed file",
   },
   "quorate export": {
-    sources: ["src/cli/commands/verify/export", "src/tools/trace/export/"],
+    sources: ["src/cli/commands/verify/export", "src/tools/trace/export/", "src/tools/trace/svg/"],
     works: [
+      "src/tools/trace/export/export-svg.test.ts",
       "test/e2e/cli/lab.slow.test.ts: quorate export writes",
       "src/tools/trace/export/export-mermaid.slow.test.ts",
       "test/e2e/cli/options.slow.test.ts: unless --all is given",

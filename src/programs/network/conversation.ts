@@ -2,7 +2,7 @@ import { Buffer } from "node:buffer";
 import type { EventId, NodeId } from "../../model/index.ts";
 import { counted } from "../../model/text/numbers.ts";
 import type { BoxEngine } from "../../tools/simulator/engine/black-box.ts";
-import type { Piece, StoryFacts } from "../../tools/simulator/engine/story-facts.ts";
+import type { Piece, StoryFacts } from "../../tools/trace/view/story-facts.ts";
 import { shortened } from "../shortened.ts";
 import { dataText, frameIn, splitText } from "./data-text.ts";
 import type { Dialogue, Statement, Utterance } from "./dialogue.ts";

@@ -1,4 +1,4 @@
-import type { StoryFacts } from "../../tools/simulator/engine/story-facts.ts";
+import type { StoryFacts } from "../../tools/trace/view/story-facts.ts";
 import type { FileSystem } from "../disk/file-system.ts";
 import type { Addresses } from "../network/addresses.ts";
 import type { TcpStack } from "../network/tcp-stack.ts";

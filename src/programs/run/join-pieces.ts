@@ -1,6 +1,6 @@
 // A program may write one HTTP message in any number of pieces. The story keeps those apart that make a difference.
 import type { EventId, NodeId, TraceEvent } from "../../model/index.ts";
-import { storyFactsOf } from "../../tools/simulator/engine/story-facts.ts";
+import { storyFactsOf } from "../../tools/trace/view/story-facts.ts";
 
 /** Pieces that arrive together, by the delivery of the first one. */
 interface Arrival {

@@ -1,6 +1,6 @@
 // The story shows a statement and its result in one row, unless the result is late or lost.
 import type { EventId, TraceEvent } from "../../model/index.ts";
-import { storyFactsOf } from "../../tools/simulator/engine/story-facts.ts";
+import { storyFactsOf } from "../../tools/trace/view/story-facts.ts";
 
 /** A reply within this time is told together with its request. */
 export const promptMsMax = 100;

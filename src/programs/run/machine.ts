@@ -2,7 +2,7 @@ import { Buffer } from "node:buffer";
 import { stripVTControlCharacters } from "node:util";
 import { activity, hashWord, type NodeId } from "../../model/index.ts";
 import type { BoxEngine } from "../../tools/simulator/engine/black-box.ts";
-import type { StoryFacts } from "../../tools/simulator/engine/story-facts.ts";
+import type { StoryFacts } from "../../tools/trace/view/story-facts.ts";
 import { FileSystem } from "../disk/file-system.ts";
 import { originals, packageFolderOf } from "../disk/originals.ts";
 import type { Addresses } from "../network/addresses.ts";

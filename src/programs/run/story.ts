@@ -1,5 +1,5 @@
 import { promptReplyPath, storyPath, type Trace, type TraceEvent } from "../../model/index.ts";
-import { storyFactsOf } from "../../tools/simulator/engine/story-facts.ts";
+import { storyFactsOf } from "../../tools/trace/view/story-facts.ts";
 import { joinPieces } from "./join-pieces.ts";
 import { joinStatements, promptMsMax } from "./join-statements.ts";
 import { logLineText } from "./log-line.ts";

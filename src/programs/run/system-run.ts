@@ -4,7 +4,7 @@ import { assert, type EventId, type NodeId } from "../../model/index.ts";
 import { Remarks, withoutIds, withTally } from "../../tools/simulator/campaign/box-summary.ts";
 import type { BoxEngine, BoxRun } from "../../tools/simulator/engine/black-box.ts";
 import type { BoxCaveats } from "../../tools/simulator/engine/run-input.ts";
-import type { StoryFacts } from "../../tools/simulator/engine/story-facts.ts";
+import type { StoryFacts } from "../../tools/trace/view/story-facts.ts";
 import { DatabaseProcess } from "../databases/database-process.ts";
 import { type Database, failureText } from "../databases/prepare-database.ts";
 import { modules } from "../modules/module-set.ts";

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { outcomes, type Scene } from "../engine/scene.ts";
+import { outcomes, type Scene } from "../../tools/trace/scene/scene.ts";
 import { crossingOf, straightCut } from "./cut.ts";
 
 const scene = {

@@ -1,5 +1,5 @@
 import type { NodeId } from "../../model/index.ts";
-import { outcomes, type Scene } from "../engine/scene.ts";
+import { outcomes, type Scene } from "../../tools/trace/scene/scene.ts";
 
 /** A moment at each process. Together they are a global state, if the cut is consistent. */
 export type Cut = ReadonlyMap<NodeId, number>;

@@ -1,6 +1,7 @@
 // The drawn events as sentences: for the outline, the keyboard, the search, and the comparison of runs.
 import type { EventId, NodeId } from "../../model/index.ts";
-import { eventOfMessage, outcomes, type Scene, symbols, traits } from "../engine/scene.ts";
+import { symbols } from "../../tools/trace/scene/local-events.ts";
+import { eventOfMessage, outcomes, type Scene, traitText } from "../../tools/trace/scene/scene.ts";
 
 /** A drawn event. */
 export interface Entry {
@@ -15,16 +16,6 @@ export interface Entry {
   /** Whether it is a message that has neither arrived nor been lost. */
   readonly isPending: boolean;
 }
-
-const traitTexts = [
-  [traits.forged, "forged"],
-  [traits.lie, "lie"],
-  [traits.duplicate, "duplicate"],
-  [traits.held, "held back"],
-] as const;
-
-/** What is special about a message, in a word; empty if nothing is. */
-export const traitText = (bits: number): string => traitTexts.find(([bit]) => bits & bit)?.[1] ?? "";
 
 const pending = "not delivered";
 
@@ -52,9 +43,11 @@ export const pointEntry = ({ points, processes, labels, isOfPrograms }: Scene, r
 
 /** A message at its receiver, or at its sender if it does not arrive. */
 export const messageEntry = ({ messages, processes, labels }: Scene, row: number): Entry => {
-  const [from, to, outcome] = [messages.from[row]!, messages.to[row]!, messages.outcome[row]];
-  const what =
-    `${traitText(messages.traits[row]!).replace(/^lie$/, "the lie")} ${labels[messages.label[row]!]}`.trimStart();
+  const from = messages.from[row]!;
+  const to = messages.to[row]!;
+  const outcome = messages.outcome[row];
+  const trait = traitText(messages.traits[row]!);
+  const what = `${trait === "lie" ? "the lie" : trait} ${labels[messages.label[row]!]}`.trimStart();
   const entry = {
     event: eventOfMessage(messages, row),
     at: messages.endsAt[row]!,
@@ -81,7 +74,8 @@ export const entriesOf = (scene: Scene): readonly Entry[] =>
  */
 export const divergenceOf = (one: Scene, other: Scene): readonly [number, number] => {
   const happened = (scene: Scene): readonly Entry[] => entriesOf(scene).filter(({ isPending }) => !isPending);
-  const [mine, theirs] = [happened(one), happened(other)];
+  const mine = happened(one);
+  const theirs = happened(other);
   const found = mine.findIndex(({ text }, at) => text !== theirs[at]?.text);
   const first = found < 0 ? mine.length : found;
   return [mine[first]?.at ?? one.end, theirs[first]?.at ?? other.end];

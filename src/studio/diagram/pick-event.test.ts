@@ -1,7 +1,8 @@
 import { expect, it } from "vitest";
-import { outcomes, type Scene } from "../engine/scene.ts";
+import { indexOf } from "../../tools/trace/diagram/picture.ts";
+import { outcomes, type Scene } from "../../tools/trace/scene/scene.ts";
+import type { EditablePicture } from "./draw-frame.ts";
 import { pickCut, pickEvent, pickHead, pickLane } from "./pick-event.ts";
-import { indexOf, type Picture } from "./picture.ts";
 
 // One arrow goes from (100, 100) to (200, 200). A dropped one ends at (400, 120). A symbol is at (100, 100).
 const scene = {
@@ -16,7 +17,7 @@ const picture = {
   ...{ scene, ...indexOf(scene), playhead: 9, cut: new Map([[1, 5]]) },
   viewport: { from: 0.5, scale: 100, width: 600, namesWidth: 50 },
   lanes: { processes: new Map([100, 200].entries()) },
-} as unknown as Picture;
+} as unknown as EditablePicture;
 
 it.each([
   [104, 104, { event: 1, head: null, cut: null, lane: 0 }],

@@ -1,17 +1,28 @@
 import type { NodeId } from "../../model/index.ts";
-import { outcomes } from "../engine/scene.ts";
+import {
+  arrowOf,
+  type Picture,
+  type Segment,
+  visibleMessages,
+  visiblePoints,
+} from "../../tools/trace/diagram/picture.ts";
+import { xOf } from "../../tools/trace/diagram/viewport.ts";
+import { outcomes } from "../../tools/trace/scene/scene.ts";
+import type { EditablePicture } from "./draw-frame.ts";
 import { type Entry, messageEntry, pointEntry } from "./entries.ts";
-import { arrowOf, type Picture, type Segment, visibleMessages, visiblePoints } from "./picture.ts";
-import { xOf } from "./viewport.ts";
 
 const far = Number.POSITIVE_INFINITY;
 
 /** The nearest item that is less than `reach` pixels away. */
 const nearest = (items: Iterable<number>, reach: number, distanceOf: (item: number) => number): number | null => {
-  let [best, least]: [number | null, number] = [null, reach];
+  let best: number | null = null;
+  let least = reach;
   for (const item of items) {
     const distance = distanceOf(item);
-    if (distance < least) [best, least] = [item, distance];
+    if (distance < least) {
+      best = item;
+      least = distance;
+    }
   }
   return best;
 };
@@ -19,7 +30,8 @@ const nearest = (items: Iterable<number>, reach: number, distanceOf: (item: numb
 const distanceTo = (segment: Segment | null, x: number, y: number): number => {
   if (segment === null) return far;
   const [fromX, fromY, toX, toY] = segment;
-  const [width, height] = [toX - fromX, toY - fromY];
+  const width = toX - fromX;
+  const height = toY - fromY;
   const share = Math.min(1, Math.max(0, ((x - fromX) * width + (y - fromY) * height) / (width ** 2 + height ** 2)));
   return Math.hypot(fromX + share * width - x, fromY + share * height - y);
 };
@@ -44,7 +56,11 @@ export const pickHead = (picture: Picture, x: number, y: number): number | null 
   });
 
 /** The process on whose lane the cut passes near a point; null if there is none. */
-export const pickCut = ({ lanes: { processes }, viewport, cut }: Picture, x: number, y: number): NodeId | null =>
+export const pickCut = (
+  { lanes: { processes }, viewport, cut }: EditablePicture,
+  x: number,
+  y: number,
+): NodeId | null =>
   nearest(processes.keys(), 16, (node) =>
     Math.hypot(xOf(viewport, cut?.get(node) ?? far) - x, processes.get(node)! - y),
   );

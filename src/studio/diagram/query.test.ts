@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import type { Scene } from "../engine/scene.ts";
+import type { Scene } from "../../tools/trace/scene/scene.ts";
 import type { Entry } from "./entries.ts";
 import { matcherOf } from "./query.ts";
 

@@ -1,5 +1,5 @@
+import type { Scene } from "../../tools/trace/scene/scene.ts";
 import { nameIn } from "../../tools/trace/view/event-text.ts";
-import type { Scene } from "../engine/scene.ts";
 import type { Entry } from "./entries.ts";
 
 type Test = (entry: Entry) => boolean;

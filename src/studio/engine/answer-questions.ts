@@ -1,5 +1,5 @@
 import { sentenceOf } from "../../tools/trace/index.ts";
-import { transferableIn } from "./scene.ts";
+import { transferableIn } from "../../tools/trace/scene/scene.ts";
 import type { Answers, Question, Reply, ShownRun } from "./worker-messages.ts";
 
 const heartbeatMs = 1_000;

@@ -1,6 +1,6 @@
 import type { EventId } from "../../model/index.ts";
-import type { Transmission } from "../../tools/reports/examples/transmissions.ts";
 import type { TraceView } from "../../tools/trace/index.ts";
+import type { Transmission } from "../../tools/trace/scene/transmissions.ts";
 
 /** The timeouts that have a visible effect: the process gives an answer, or sends a message that is not routine. */
 const decisiveTimeouts = (

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { TraceBuilder } from "../../../test/support/trace-builder.ts";
 import { viewOf } from "../../tools/trace/index.ts";
-import { faultBandsOf, sendsAcrossPartitions } from "./bands.ts";
+import { faultBandsOf, sendsAcrossPartitions } from "../../tools/trace/scene/bands.ts";
 import { faultsIn } from "./fault-counts.ts";
 
 it.each([

@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
 // Load the lab up front. Otherwise loading it would count against the first test's timeout.
 import "./catalogue.ts";
+import { outcomes, traits } from "../../tools/trace/scene/scene.ts";
 import { Engine } from "./engine.ts";
 import { plainRequest, type RunRequest } from "./run-request.ts";
-import { outcomes, traits } from "./scene.ts";
 import type { ShownRun } from "./worker-messages.ts";
 
 const { answers } = new Engine("test", () => 0);

@@ -2,12 +2,12 @@ import type { Edit, EventId, NodeId, Trace, TraceEvent } from "../../model/index
 import type { AnyScenario, MessageFate, StateView } from "../../tools/simulator/index.ts";
 import { SnapshotTaker } from "../../tools/simulator/replay/snapshot-taker.ts";
 import { type Causality, causalityOf, eventText, type TraceView, viewOf } from "../../tools/trace/index.ts";
+import { partsOfStep } from "../../tools/trace/scene/positions.ts";
 import { unabridgedText } from "../../tools/trace/view/event-text.ts";
 import { type Clocks, type LogicalClocks, logicalClocksOf } from "./logical-clocks.ts";
 import type { MessageControl, MessageLimits } from "./message-control.ts";
 import { outerTrace } from "./outer-trace.ts";
 import type { PerformedRun } from "./perform-run.ts";
-import { partsOfStep } from "./positions.ts";
 import { type ProcessState, StateFollower } from "./process-states.ts";
 import { stateTextOf } from "./state-text.ts";
 

@@ -53,7 +53,15 @@ describe("the first view of a scenario", () => {
   it("names the lie, the message in transit and the red rings in the SVG", async () => {
     await answers.tell({ id: "byzantine/oral-messages", story: 0 });
     const svg = await answers.export({ format: "svg", all: true });
-    for (const words of [/>lie: /, /via \[g1, g2\]<\/text>/, /red ring: violation/]) expect(svg).toMatch(words);
+    for (const words of [/>lie: /, /via \[g1, g2\]<\/text>/, />shows the violation</]) expect(svg).toMatch(words);
+  });
+
+  it("has the history of the page in the SVG", async () => {
+    const { operations, linearization } = (await answers.tell({ id: "registers/abd", story: 0 })).scene;
+    const svg = await answers.export({ format: "svg", all: true });
+    expect(linearization.length).toBeGreaterThan(0);
+    expect(svg.match(/ r="4" class="f-good"/g)).toHaveLength(linearization.length);
+    for (const { text } of operations) expect(svg.replaceAll("&quot;", '"')).toContain(text);
   });
 
   it("counts what it leaves out, and draws that on request", async () => {

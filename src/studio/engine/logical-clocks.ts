@@ -4,7 +4,7 @@
  */
 import type { EventId, NodeId, TraceEvent } from "../../model/index.ts";
 import { causalityOf, kindsDrawn, type TraceView } from "../../tools/trace/index.ts";
-import { partsOfStep } from "./positions.ts";
+import { partsOfStep } from "../../tools/trace/scene/positions.ts";
 
 /** The clocks of one dot. */
 export interface Clocks {

@@ -13,11 +13,11 @@ import {
   type Setup,
 } from "../../tools/simulator/index.ts";
 import { withoutUnfairVerdicts } from "../../tools/simulator/scenario/fairness.ts";
+import type { Replies } from "../../tools/trace/scene/operations.ts";
 import type { NarratedTrace } from "../../tools/trace/view/narration.ts";
 import { faultsIn } from "./fault-counts.ts";
 import { callText, type NextSteps, nextStepsOf } from "./manual-steps.ts";
 import { MessageControl, NotingAgenda } from "./message-control.ts";
-import type { Replies } from "./operations.ts";
 import { type RunRequest, sourceOf } from "./run-request.ts";
 import { type RunVerdict, verdictsOf } from "./run-verdicts.ts";
 

@@ -4,11 +4,11 @@ import { describe, expect, it } from "vitest";
 import "./catalogue.ts";
 import type { Trace } from "../../model/index.ts";
 import { viewOf } from "../../tools/trace/index.ts";
+import { faultBandsOf } from "../../tools/trace/scene/bands.ts";
+import { type Layout, traits } from "../../tools/trace/scene/scene.ts";
 import { entriesOf } from "../diagram/entries.ts";
-import { faultBandsOf } from "./bands.ts";
 import { Engine } from "./engine.ts";
 import { plainRequest, type RunRequest, type StepPath } from "./run-request.ts";
-import { type Layout, traits } from "./scene.ts";
 import type { ShownRun } from "./worker-messages.ts";
 
 const { answers } = new Engine("test", () => 0);

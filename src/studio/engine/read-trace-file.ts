@@ -1,5 +1,6 @@
-import type { NodeId, Trace } from "../../model/index.ts";
+import type { Trace } from "../../model/index.ts";
 import { TRACE_LINE_LENGTH_MAX, TraceReader } from "../../tools/trace/index.ts";
+import { renumbered } from "../../tools/trace/view/renumbered.ts";
 
 /** These limits are checked first, because a worker that runs out of memory crashes its whole tab. */
 const bytesMax = 400_000_000;
@@ -11,29 +12,6 @@ const encodingOf = async (file: Blob): Promise<string> => {
   const [first, second] = new Uint8Array(await file.slice(0, 2).arrayBuffer());
   if (first === 0xff && second === 0xfe) return "utf-16le";
   return first === 0xfe && second === 0xff ? "utf-16be" : "utf-8";
-};
-
-/** The diagram numbers processes from 0. Real clusters have other ids. */
-const renumbered = (trace: Trace): Trace => {
-  const { nodes } = trace.header;
-  if (nodes.length > processesMax)
-    throw new Error(`it has ${nodes.length} processes, and the studio draws at most ${processesMax}.`);
-  if (nodes.every(({ id }, row) => id === row)) return trace;
-  const rows = new Map<NodeId | undefined, NodeId>(nodes.map(({ id }, row) => [id, row]));
-  const sides = (data: unknown): unknown => {
-    const { left, right } = (data ?? {}) as { readonly [field: string]: unknown };
-    if (!Array.isArray(left) || !Array.isArray(right)) return data;
-    return { ...(data as object), left: left.map((id) => rows.get(id)), right: right.map((id) => rows.get(id)) };
-  };
-  return {
-    header: { ...trace.header, nodes: nodes.map(({ id, name, idInData = id }, row) => ({ id: row, name, idInData })) },
-    events: trace.events.map((event) => ({
-      ...event,
-      node: rows.get(event.node),
-      peer: rows.get(event.peer),
-      data: event.kind === "fault" ? sides(event.data) : event.data,
-    })),
-  };
 };
 
 const read = async (file: Blob): Promise<Trace> => {
@@ -55,7 +33,11 @@ const read = async (file: Blob): Promise<Trace> => {
     if (rest.length > TRACE_LINE_LENGTH_MAX) throw new Error(`line ${events + 2} is too long for a trace file.`);
   }
   reader.push(rest);
-  return renumbered(reader.end());
+  const trace = reader.end();
+  const { nodes } = trace.header;
+  if (nodes.length > processesMax)
+    throw new Error(`it has ${nodes.length} processes, and the studio draws at most ${processesMax}.`);
+  return renumbered(trace);
 };
 
 /** Reads a trace file piece by piece. Rejects with a sentence that names the file. */

@@ -1,15 +1,16 @@
 import type { AnyScenario, Prepared } from "../../tools/simulator/index.ts";
 import { exportTrace, writeTrace } from "../../tools/trace/index.ts";
+import type { Layout } from "../../tools/trace/scene/scene.ts";
+import type { NarratedTrace } from "../../tools/trace/view/narration.ts";
 import { EventBook } from "./event-details.ts";
 import { findViolation, minimized } from "./find-violation.ts";
-import { layOut } from "./lay-out.ts";
+import { historyOf, layOut } from "./lay-out.ts";
 import { firstPath, pathBefore, pathWithFate } from "./manual-steps.ts";
 import { nearestPassing } from "./nearest-passing.ts";
 import { type PerformedRun, performRun } from "./perform-run.ts";
 import { readTraceFile } from "./read-trace-file.ts";
 import { recordedRun } from "./recorded-run.ts";
 import type { RunRequest } from "./run-request.ts";
-import type { Layout } from "./scene.ts";
 import type { Answers, RunQuestions, ShownRun } from "./worker-messages.ts";
 
 /** Short enough that a search ends before the page stops its worker. */
@@ -46,7 +47,8 @@ export class RunEngine {
     read: async ({ file, name }) => this.show(recordedRun(await readTraceFile(file, name), name)),
     layOut: ({ layout }) => ({ summary: this.present.run.summary, scene: layOut(this.present.run, layout) }),
     export: ({ format, all }) => {
-      const { trace } = this.present.run;
+      const { run } = this.present;
+      const trace: NarratedTrace = { ...run.trace, history: historyOf(run) };
       return format === "trace" ? writeTrace(trace) : exportTrace(trace, format, { all });
     },
     find: async ({ request, runs }) =>

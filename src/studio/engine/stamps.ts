@@ -1,7 +1,7 @@
 import type { TraceEvent } from "../../model/index.ts";
+import type { PositionOf } from "../../tools/trace/scene/positions.ts";
+import type { Layout, Stamp } from "../../tools/trace/scene/scene.ts";
 import type { LogicalClocks } from "./logical-clocks.ts";
-import type { PositionOf } from "./positions.ts";
-import type { Layout, Stamp } from "./scene.ts";
 
 const textOf = ({ id, wall, at }: TraceEvent, clocks: LogicalClocks, labels: Layout["labels"]): string => {
   if (labels === "physical") return `${(((wall ?? at) % 60_000) / 1_000).toFixed(3)} s`;

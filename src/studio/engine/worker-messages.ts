@@ -6,6 +6,7 @@ import type { ExploreReport, RunReport } from "../../tools/reports/reports.ts";
 import type { ExploreTask, RunTask } from "../../tools/searches/search-task.ts";
 import type { MessageFate, StateView } from "../../tools/simulator/index.ts";
 import type { ExportFormat } from "../../tools/trace/index.ts";
+import type { Layout, Scene } from "../../tools/trace/scene/scene.ts";
 import type { ListedChapter, ModelRow, ScenarioCard, SearchResults } from "./catalogue.ts";
 import type { EventDetails, Relation } from "./event-details.ts";
 import type { Search } from "./find-violation.ts";
@@ -15,7 +16,6 @@ import type { NearestPassing } from "./nearest-passing.ts";
 import type { RunSummary } from "./perform-run.ts";
 import type { ProcessState } from "./process-states.ts";
 import type { RunRequest, StepPath } from "./run-request.ts";
-import type { Layout, Scene } from "./scene.ts";
 import type { ScenarioFile } from "./user-scenario.ts";
 
 /** A run as the page shows it. */

@@ -1,8 +1,9 @@
 /* Places the labels of a step in the ring: the events at their processes, and the messages of each link as a dialogue. */
 import { type Label, lengthOf } from "../../tools/lesson-engine/draw/lay-out-scene.ts";
 import { along, LabelPlacer, type Segment } from "../../tools/lesson-engine/draw/place-labels.ts";
-import { type Box, squareAt, widthOf, wrapped } from "../../tools/lesson-engine/draw/shapes.ts";
+import { type Box, squareAt, wrapped } from "../../tools/lesson-engine/draw/shapes.ts";
 import type { Arrow, Figure, Point } from "../../tools/lesson-engine/index.ts";
+import { widthOf } from "../../tools/trace/svg/text-width.ts";
 import { boxesOf } from "../playground/draw-ring.ts";
 import { type Position, pointOn, type Ring } from "../playground/lay-out-ring.ts";
 

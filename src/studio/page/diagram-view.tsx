@@ -1,12 +1,11 @@
 import { type ReadonlySignal, useComputed, useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
-import { drawScene } from "../diagram/draw-scene.ts";
-import { lanesOf } from "../diagram/lanes.ts";
-import { paletteOf } from "../diagram/palette.ts";
+import { lanesOf } from "../../tools/trace/diagram/lanes.ts";
+import { indexOf } from "../../tools/trace/diagram/picture.ts";
+import { moved, zoomed } from "../../tools/trace/diagram/viewport.ts";
+import { drawFrame, type EditablePicture } from "../diagram/draw-frame.ts";
 import { pickEvent } from "../diagram/pick-event.ts";
-import { indexOf, type Picture } from "../diagram/picture.ts";
-import { moved, zoomed } from "../diagram/viewport.ts";
 import { type Gesture, gestureAt } from "./gestures.ts";
 import type { RunStore } from "./run-store.ts";
 import { isDark } from "./theme.ts";
@@ -17,7 +16,7 @@ const clickReach = 4;
 /** From this width on, an example has room for taller lanes, between which more labels fit. */
 const tallWidthMin = 900;
 
-const usePicture = ({ view, selected, relation }: RunStore, isCompact: boolean): ReadonlySignal<Picture> => {
+const usePicture = ({ view, selected, relation }: RunStore, isCompact: boolean): ReadonlySignal<EditablePicture> => {
   const index = useComputed(() => indexOf(view.scene.value!));
   const size = useComputed(() => {
     if (isCompact || view.divergence.value !== null) return "compact";
@@ -43,22 +42,23 @@ const usePicture = ({ view, selected, relation }: RunStore, isCompact: boolean):
       divergence: view.divergence.value,
       drag: view.drag.value,
       cut: view.cut.value,
+      isPrinted: false,
     };
   });
 };
 
-const paint = (canvas: HTMLCanvasElement, picture: Picture): void => {
+const paint = (canvas: HTMLCanvasElement, picture: EditablePicture): void => {
   const ratio = devicePixelRatio;
   const width = Math.round(picture.viewport.width * ratio);
   const height = Math.round(picture.lanes.height * ratio);
   if (canvas.width !== width || canvas.height !== height) Object.assign(canvas, { width, height });
   const context = canvas.getContext("2d", { alpha: false })!;
   context.setTransform(ratio, 0, 0, ratio, 0, 0);
-  drawScene(context, picture, paletteOf(canvas));
+  drawFrame(context, picture);
 };
 
 /** Draws whenever the picture, the width or the theme changes. Returns the function that ends this. */
-const keepPainted = (canvas: HTMLCanvasElement, view: View, picture: ReadonlySignal<Picture>): (() => void) => {
+const keepPainted = (canvas: HTMLCanvasElement, view: View, picture: ReadonlySignal<EditablePicture>): (() => void) => {
   const repaint = (): void => paint(canvas, picture.peek());
   const resize = (): void => view.resize(canvas.clientWidth);
   const ending = new AbortController();

@@ -1,6 +1,6 @@
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
-import { msText, positionText } from "../diagram/axis.ts";
+import { msText, positionText } from "../../tools/trace/diagram/axis.ts";
 import { Button, counted, type StoreProps } from "./controls.tsx";
 
 const pageLength = 100;

@@ -1,5 +1,5 @@
 import type { JSX } from "preact";
-import { msText } from "../diagram/axis.ts";
+import { msText } from "../../tools/trace/diagram/axis.ts";
 import { Button, counted, Panel, type StoreProps } from "./controls.tsx";
 import { FaultButtons } from "./fault-buttons.tsx";
 import { MessageButtons } from "./message-buttons.tsx";

@@ -1,8 +1,8 @@
-import { positionOfTime, timeOf } from "../diagram/axis.ts";
-import { reordered } from "../diagram/lanes.ts";
+import { positionOfTime, timeOf } from "../../tools/trace/diagram/axis.ts";
+import { reordered } from "../../tools/trace/diagram/lanes.ts";
+import { moved, positionAt } from "../../tools/trace/diagram/viewport.ts";
+import type { EditablePicture } from "../diagram/draw-frame.ts";
 import { pickCut, pickHead, pickLane } from "../diagram/pick-event.ts";
-import type { Picture } from "../diagram/picture.ts";
-import { moved, positionAt } from "../diagram/viewport.ts";
 import type { RunStore } from "./run-store.ts";
 
 /** What a drag in the diagram does. */
@@ -13,7 +13,7 @@ export interface Gesture {
 }
 
 /** Delivers a message earlier or later, within its limits. */
-const headDrag = (store: RunStore, { scene, viewport }: Picture, row: number): Gesture => {
+const headDrag = (store: RunStore, { scene, viewport }: EditablePicture, row: number): Gesture => {
   const { messages, processes } = scene;
   let selecting: Promise<void> | undefined;
   let to = messages.endsAt[row]!;
@@ -46,7 +46,7 @@ const headDrag = (store: RunStore, { scene, viewport }: Picture, row: number): G
 /** The gesture that begins at a point: it moves a lane, the cut, the head of an arrow, or the diagram. */
 export const gestureAt = (
   store: RunStore,
-  picture: Picture,
+  picture: EditablePicture,
   fromX: number,
   fromY: number,
   canFork: boolean,

@@ -1,5 +1,5 @@
+import { moved, zoomed } from "../../tools/trace/diagram/viewport.ts";
 import type { Entry } from "../diagram/entries.ts";
-import { moved, zoomed } from "../diagram/viewport.ts";
 import type { RunStore } from "./run-store.ts";
 
 /** The drawn event that is selected, or the send of a drawn message. */

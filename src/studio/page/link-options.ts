@@ -1,6 +1,7 @@
 // What a link says besides its run: `consensus/raft-figure-2?example=3&part=2&labels=vector`. Numbers start at 1.
+
+import type { Layout } from "../../tools/trace/scene/scene.ts";
 import type { RunRequest } from "../engine/run-request.ts";
-import type { Layout } from "../engine/scene.ts";
 import type { RunStore } from "./run-store.ts";
 
 const labellings: readonly Layout["labels"][] = ["messages", "lamport", "vector", "physical", "none"];

@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 import type { MessageFate } from "../../tools/simulator/index.ts";
-import { msText } from "../diagram/axis.ts";
+import { msText } from "../../tools/trace/diagram/axis.ts";
 import type { MessageLimits } from "../engine/message-control.ts";
 import { Button, type StoreProps } from "./controls.tsx";
 

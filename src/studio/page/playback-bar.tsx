@@ -1,9 +1,9 @@
 import { useComputed } from "@preact/signals";
 import type { JSX } from "preact";
-import { positionText } from "../diagram/axis.ts";
-import { spanOf, zoomed } from "../diagram/viewport.ts";
-import { firstFrom } from "../diagram/visible-rows.ts";
-import type { Scene } from "../engine/scene.ts";
+import { positionText } from "../../tools/trace/diagram/axis.ts";
+import { spanOf, zoomed } from "../../tools/trace/diagram/viewport.ts";
+import { firstFrom } from "../../tools/trace/diagram/visible-rows.ts";
+import type { Scene } from "../../tools/trace/scene/scene.ts";
 import { Button, Choice } from "./controls.tsx";
 import { usePlayback } from "./use-playback.ts";
 import { type View, whole } from "./view.ts";

@@ -1,6 +1,7 @@
 import { batch, computed, type ReadonlySignal, type Signal, signal } from "@preact/signals";
 import type { EventId } from "../../model/index.ts";
 import type { MessageFate } from "../../tools/simulator/index.ts";
+import type { Layout } from "../../tools/trace/scene/scene.ts";
 import type { ScenarioCard } from "../engine/catalogue.ts";
 import type { EventDetails, Relation } from "../engine/event-details.ts";
 import type { Search } from "../engine/find-violation.ts";
@@ -8,7 +9,6 @@ import type { NearestPassing } from "../engine/nearest-passing.ts";
 import type { RunSummary } from "../engine/perform-run.ts";
 import { type RunRequest, withEdit } from "../engine/run-request.ts";
 import type { RunVerdict } from "../engine/run-verdicts.ts";
-import type { Layout } from "../engine/scene.ts";
 import type { ScenarioFile } from "../engine/user-scenario.ts";
 import type { ShownRun } from "../engine/worker-messages.ts";
 import type { Simulator } from "./simulator.ts";

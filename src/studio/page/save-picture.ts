@@ -1,5 +1,5 @@
 import { wrap } from "../../tools/trace/text/text-line.ts";
-import { paletteOf } from "../diagram/palette.ts";
+import { paletteOf } from "../diagram/canvas-pen.ts";
 import { save } from "./save-file.ts";
 import type { View } from "./view.ts";
 

@@ -1,5 +1,5 @@
 import { batch, computed, type ReadonlySignal, type Signal, signal } from "@preact/signals";
-import { fitted, spanOf } from "../diagram/viewport.ts";
+import { fitted, spanOf } from "../../tools/trace/diagram/viewport.ts";
 import { cutMs, cutStepMs, latestCutMs, startMs, storyRequest } from "../engine/story-request.ts";
 import { prefersStill } from "./reduced-motion.ts";
 import type { RunStore } from "./run-store.ts";

@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
-import { reordered } from "../diagram/lanes.ts";
-import { labelledEventsMax } from "../engine/scene.ts";
+import { reordered } from "../../tools/trace/diagram/lanes.ts";
+import { labelledEventsMax } from "../../tools/trace/scene/scene.ts";
 import { Button, Check, Choice, Menu, type StoreProps } from "./controls.tsx";
 import { step } from "./keys.ts";
 

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { lanesOf, reordered } from "../diagram/lanes.ts";
-import type { Scene } from "../engine/scene.ts";
+import { lanesOf, reordered } from "../../tools/trace/diagram/lanes.ts";
+import type { Scene } from "../../tools/trace/scene/scene.ts";
 import { View, whole } from "./view.ts";
 
 const scene = {

@@ -1,12 +1,12 @@
 import { batch, computed, type ReadonlySignal, type Signal, signal } from "@preact/signals";
 import type { EventId, NodeId } from "../../model/index.ts";
+import { namesWidthIn, namesWidthOf } from "../../tools/trace/diagram/lane-names.ts";
+import { fitted, revealing, spanOf, type Viewport } from "../../tools/trace/diagram/viewport.ts";
+import type { Scene } from "../../tools/trace/scene/scene.ts";
 import { type Cut, straightCut } from "../diagram/cut.ts";
+import type { Drag } from "../diagram/draw-frame.ts";
 import { type Entry, entriesOf } from "../diagram/entries.ts";
-import { namesWidthOf } from "../diagram/lane-names.ts";
-import type { Drag } from "../diagram/picture.ts";
 import { matcherOf } from "../diagram/query.ts";
-import { fitted, revealing, spanOf, type Viewport } from "../diagram/viewport.ts";
-import type { Scene } from "../engine/scene.ts";
 
 /** The playhead of a run that is shown to its end. */
 export const whole: number = Number.POSITIVE_INFINITY;
@@ -85,9 +85,8 @@ export class View {
   }
 
   #measure(width: number): void {
-    const { processes = [], operations = [] } = this.scene.value ?? {};
-    const clients = [...new Set(operations.map(({ node }) => node))].map((node) => `at ${processes[node]}`);
-    const namesWidth = namesWidthOf([...processes, ...clients], width);
+    const scene = this.scene.value;
+    const namesWidth = scene === null ? namesWidthOf([], width) : namesWidthIn(scene, width);
     const { value } = this.viewport;
     if (value.width !== width || value.namesWidth !== namesWidth) this.viewport.value = { ...value, width, namesWidth };
   }

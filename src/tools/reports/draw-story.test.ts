@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { TraceBuilder } from "../../../test/support/trace-builder.ts";
 import { storyPath } from "../../model/index.ts";
-import type { StoryFacts } from "../simulator/engine/story-facts.ts";
+import type { StoryFacts } from "../trace/view/story-facts.ts";
 import { drawStory } from "./draw-story.ts";
 
 /** Draws a call and twelve rounds in ten rows. */

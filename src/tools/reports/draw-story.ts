@@ -1,11 +1,11 @@
 // Draws the story of ordinary programs: calls, requests, faults and restarts, with the programs' output beside them.
 import { type EventId, promptReplyPath, type Trace, type TraceEvent } from "../../model/index.ts";
 import { counted } from "../../model/text/numbers.ts";
-import { storyFactsOf } from "../simulator/engine/story-facts.ts";
 import { traceKinds } from "../trace/index.ts";
 import { type DiagramOptions, drawAnnotated } from "../trace/text/diagram.ts";
 import { oneLine, pauseEndMs } from "../trace/view/event-text.ts";
 import { repetitionsIn, rowsThatFit, tallyOf } from "../trace/view/fold-rows.ts";
+import { storyFactsOf } from "../trace/view/story-facts.ts";
 
 /** An event with a row, and what its host says before the next row of the story. */
 interface Row {

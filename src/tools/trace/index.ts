@@ -10,7 +10,7 @@ export { fromJson, type Json, toJson } from "./file/plain-json.ts";
 export * from "./file/trace-error.ts";
 export * from "./file/trace-file.ts";
 export { traceKinds } from "./file/trace-record.ts";
-export { SVG_EVENTS_MAX, type SvgOptions } from "./svg/svg-scene.ts";
+export { SVG_EVENTS_MAX, type SvgOptions } from "./svg/selection.ts";
 export { type DiagramOptions, drawDiagram } from "./text/diagram.ts";
 export {
   type Causality,

@@ -1,7 +1,8 @@
 import type { BarsView, IntervalsView } from "../../simulator/index.ts";
 import { shape } from "../../trace/svg/markup.ts";
+import { widthOf } from "../../trace/svg/text-width.ts";
 import { heightOfCell, namesWidth, type Pen, rowName } from "./draw-cells.ts";
-import { type Drawing, rectangle, sizeToFit, text, widthOf } from "./shapes.ts";
+import { type Drawing, rectangle, sizeToFit, text } from "./shapes.ts";
 
 export const drawBars = ({ rows }: BarsView, pen: Pen): Drawing => {
   const { size, palette } = pen;

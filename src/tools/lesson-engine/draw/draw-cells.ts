@@ -1,7 +1,8 @@
 import type { Cell } from "../../simulator/index.ts";
 import type { Shape } from "../../trace/svg/markup.ts";
+import { widthOf } from "../../trace/svg/text-width.ts";
 import type { Palette } from "./palette.ts";
-import { type Box, rectangle, sizeToFit, text, widthOf, wrapped } from "./shapes.ts";
+import { type Box, rectangle, sizeToFit, text, wrapped } from "./shapes.ts";
 
 export interface Pen {
   readonly width: number;

@@ -1,7 +1,8 @@
 import type { GraphAxis, GraphView } from "../../simulator/index.ts";
 import { type Shape, shape } from "../../trace/svg/markup.ts";
+import { widthOf } from "../../trace/svg/text-width.ts";
 import type { Pen } from "./draw-cells.ts";
-import { type Box, type Drawing, text, widthOf } from "./shapes.ts";
+import { type Box, type Drawing, text } from "./shapes.ts";
 import { spreadOut } from "./spread-out.ts";
 
 /** The area inside the axes, and the places of values in it. */

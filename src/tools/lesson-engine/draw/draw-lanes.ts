@@ -1,11 +1,12 @@
 /* The background of a figure: lanes with their names and roles, partitions and times. */
 
 import { type Shape, shape } from "../../trace/svg/markup.ts";
+import { widthOf } from "../../trace/svg/text-width.ts";
 import { type Band, type Cut, type Figure, laneId } from "../frame.ts";
 import { drawCharacter } from "./draw-character.ts";
 import type { Grid } from "./grid.ts";
 import type { Palette } from "./palette.ts";
-import { type Box, rectangle, sizeToFit, text, widthOf } from "./shapes.ts";
+import { type Box, rectangle, sizeToFit, text } from "./shapes.ts";
 
 /** The heights of a range of rows, as far as it is in view. */
 const heightsOf = ({ fromRow, toRow }: Band | Cut, grid: Grid, topRow: number) => ({

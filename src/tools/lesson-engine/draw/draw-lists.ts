@@ -1,7 +1,8 @@
 import { equal } from "../../../model/index.ts";
 import type { Cell, LinesView, ListsView, SequenceView } from "../../simulator/index.ts";
+import { widthOf } from "../../trace/svg/text-width.ts";
 import { caption, drawCell, namesWidth, type Pen, rowName } from "./draw-cells.ts";
-import { type Drawing, moved, stacked, text, widthOf, wrapped } from "./shapes.ts";
+import { type Drawing, moved, stacked, text, wrapped } from "./shapes.ts";
 
 /** Lays items out in lines that wrap like text. The items that the step added are drawn filled. */
 const drawItems = (items: readonly Cell[], before: readonly Cell[] | undefined, between: string, pen: Pen): Drawing => {

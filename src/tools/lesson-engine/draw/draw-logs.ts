@@ -1,8 +1,9 @@
 import { equal } from "../../../model/index.ts";
 import type { Cell, LogsView } from "../../simulator/index.ts";
 import { type Shape, shape } from "../../trace/svg/markup.ts";
+import { widthOf } from "../../trace/svg/text-width.ts";
 import { caption, drawCell, namesWidth, type Pen } from "./draw-cells.ts";
-import { type Box, type Drawing, rectangle, sizeToFit, text, widthOf } from "./shapes.ts";
+import { type Box, type Drawing, rectangle, sizeToFit, text } from "./shapes.ts";
 
 const slotsMin = 3;
 

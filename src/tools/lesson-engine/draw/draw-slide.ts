@@ -1,10 +1,11 @@
 import { markupOf, type Shape, shape } from "../../trace/svg/markup.ts";
+import { widthOf } from "../../trace/svg/text-width.ts";
 import type { Frame, PerformedLesson } from "../frame.ts";
 import { drawFigure } from "./draw-figure.ts";
 import { drawViews } from "./draw-views.ts";
 import { layOutScenes } from "./lay-out-scene.ts";
 import { printPalette as palette } from "./palette.ts";
-import { type Drawing, moved, stacked, svgOf, type TextStyle, text, widthOf, wrapped } from "./shapes.ts";
+import { type Drawing, moved, stacked, svgOf, type TextStyle, text, wrapped } from "./shapes.ts";
 
 const width = 1280;
 const margin = 32;

@@ -1,5 +1,6 @@
+import { widthOf } from "../../trace/svg/text-width.ts";
 import type { Figure } from "../frame.ts";
-import { widthOf, wrapped } from "./shapes.ts";
+import { wrapped } from "./shapes.ts";
 
 /** The space available for a figure. The figure exceeds this height only if a step needs more rows than fit. */
 export interface Room {

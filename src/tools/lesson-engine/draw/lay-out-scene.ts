@@ -1,10 +1,11 @@
 /* Decides where the arrows and labels of a figure lie. What an earlier step has placed stays in its place. */
 import { equal } from "../../../model/index.ts";
+import { widthOf } from "../../trace/svg/text-width.ts";
 import type { Arrow, Figure, Point } from "../frame.ts";
 import { wallsOf } from "./draw-lanes.ts";
 import { type Grid, gridOf, type Room, topRowOf } from "./grid.ts";
 import { along, LabelPlacer, type Segment } from "./place-labels.ts";
-import { type Box, widthOf, wrapped } from "./shapes.ts";
+import { type Box, wrapped } from "./shapes.ts";
 
 export interface Label {
   readonly text: string;

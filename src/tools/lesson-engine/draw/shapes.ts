@@ -1,4 +1,5 @@
 import { type Shape, shape } from "../../trace/svg/markup.ts";
+import { fontFamily, widthOf } from "../../trace/svg/text-width.ts";
 
 /** Shapes with the size that they fill. */
 export interface Drawing {
@@ -13,29 +14,6 @@ export interface Box {
   readonly width: number;
   readonly height: number;
 }
-
-/** The studio brings Inter, so the width of a text can be estimated without a browser. The others are no wider. */
-const fontFamily = 'Inter, -apple-system, "Segoe UI", Roboto, "Noto Sans", Arial, sans-serif';
-
-/** The widths of bold characters, as shares of the font's size, rounded up. */
-const widths: readonly (readonly [RegExp, number])[] = [
-  [/[ ijlI.,:;'’|!]/, 0.3],
-  [/[frt()[\]{}/-]/, 0.43],
-  [/[mwMW%@]/, 0.95],
-  [/[A-Z&#=+<>]/, 0.72],
-  [/[!-~“”–×À-ÿ]/, 0.63],
-];
-
-const knownWidths = new Map<string, number>();
-
-const shareOf = (character: string): number => {
-  if (!knownWidths.has(character))
-    knownWidths.set(character, widths.find(([kind]) => kind.test(character))?.[1] ?? 0.95);
-  return knownWidths.get(character)!;
-};
-
-export const widthOf = (text: string, size: number): number =>
-  size * [...text].reduce((sum, character) => sum + shareOf(character), 0);
 
 /** The largest size up to `size` at which a text fits into a width. */
 export const sizeToFit = (content: string, size: number, width: number): number =>

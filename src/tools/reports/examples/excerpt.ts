@@ -1,8 +1,8 @@
 import type { EventId, NodeId, TraceEvent } from "../../../model/index.ts";
 import type { Omissions } from "../../simulator/scenario/timed-example.ts";
 import type { TraceView } from "../../trace/index.ts";
+import type { Transmission } from "../../trace/scene/transmissions.ts";
 import { localText } from "../../trace/view/event-text.ts";
-import type { Transmission } from "./transmissions.ts";
 
 /** The part of an example that its captions speak of. */
 export interface Excerpt extends Omissions {

@@ -1,9 +1,9 @@
 import type { Trace } from "../../../model/index.ts";
 import { viewOf } from "../../trace/index.ts";
+import { localEventsOf } from "../../trace/scene/local-events.ts";
+import { transmissionsOf } from "../../trace/scene/transmissions.ts";
 import type { NarratedTrace, Narration } from "../../trace/view/narration.ts";
 import { type Excerpt, excerptOf } from "./excerpt.ts";
-import { localEventsOf } from "./local-events.ts";
-import { transmissionsOf } from "./transmissions.ts";
 
 const excerptIn = (trace: Trace, excerpt: Excerpt): Pick<Narration, "excerpt"> => {
   const view = viewOf(trace);

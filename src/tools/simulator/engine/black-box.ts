@@ -5,11 +5,11 @@
 
 import type { Choices, ClockKind, Decision, EventId, NodeId, Trace, TraceKind } from "../../../model/index.ts";
 import type { Verdict } from "../../checkers/index.ts";
+import type { StoryFacts } from "../../trace/view/story-facts.ts";
 import type { Fault } from "../faults/fault.ts";
 import type { Setup } from "../scenario/scenario.ts";
 import type { OutputRouter } from "./output-router.ts";
 import type { BoxCaveats, InternalRunResult, RunResult } from "./run-input.ts";
-import type { StoryFacts } from "./story-facts.ts";
 import type { World } from "./world.ts";
 
 /** What the simulator offers to the black boxes of one run. */

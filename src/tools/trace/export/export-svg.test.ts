@@ -4,14 +4,14 @@ import { describe, expect, it } from "vitest";
 import { TraceBuilder } from "../../../../test/support/trace-builder.ts";
 import type { Trace } from "../../../model/index.ts";
 import { readTrace } from "../file/trace-file.ts";
-import { layoutSvg } from "../svg/svg-layout.ts";
-import { SVG_EVENTS_MAX } from "../svg/svg-scene.ts";
-import { dark, light } from "../svg/svg-shapes.ts";
+import { dark, exportThemes, light } from "../svg/colours.ts";
+import { SVG_EVENTS_MAX } from "../svg/selection.ts";
 import { causalSlice } from "../view/causality.ts";
+import { countedEvents } from "../view/counted-events.ts";
 import { kindsDrawn } from "../view/diagram-kinds.ts";
 import { selectedEvents } from "../view/diagram-rows.ts";
 import { viewOf } from "../view/trace-view.ts";
-import { exportSvg } from "./export-svg.ts";
+import { exportSvg, svgForPage } from "./export-svg.ts";
 
 const corpus = (name: string): Trace =>
   readTrace(readFileSync(new URL(`../../../../test/corpus/traces/${name}.jsonl`, import.meta.url), "utf8"));
@@ -42,6 +42,16 @@ const elementsOf = (document: string): string[] => {
   return elements;
 };
 
+const textsOf = (picture: string): readonly string[] => picture.match(/(?<=>)[^<]*(?=<\/text>)/g) ?? [];
+
+/** The step numbers, which stand beside their events, or before the text of an event of no process. */
+const numbersIn = (picture: string): readonly number[] =>
+  [...picture.matchAll(/font-size="9.5"[^>]*>([\d, ]+)<|>\((\d+)\) /g)]
+    .flatMap(([, beside, before]) => (beside ?? before)!.split(", ").map(Number))
+    .sort((a, b) => a - b);
+
+const upTo = (count: number): readonly number[] => Array.from({ length: count }, (_, at) => at + 1);
+
 const luminance = (colour: string): number => {
   const [red, green, blue] = [1, 3, 5]
     .map((at) => Number.parseInt(colour.slice(at, at + 2), 16) / 255)
@@ -60,8 +70,7 @@ describe("a space-time diagram as SVG", () => {
     const picture = exportSvg(trace, { all: true });
     const elements = elementsOf(picture);
     const drawn = selectedEvents(viewOf(trace), { kinds: kindsDrawn, only: undefined, marked: new Set() });
-    const forged = drawn.filter((event) => event.name === "forged").length;
-    expect(elements.filter((element) => element === "<title>")).toHaveLength(1 + drawn.length - forged);
+    expect(elements.filter((element) => element === "<title>")).toHaveLength(1 + drawn.length);
     for (const { id, name: node } of trace.header.nodes) expect(picture, `${id}`).toContain(`>${node}</text>`);
     expect(elements.filter((element) => /href|<script|<image|<foreign|url\(|onload/.test(element))).toEqual([]);
     expect(picture.match(/https?:/g)).toEqual(["http:"]);
@@ -74,7 +83,8 @@ describe("a space-time diagram as SVG", () => {
       "partition ends: n1 | n2 n3 n4 (full)",
       "pauses until 8 ms",
       "crashes, 2 unsynced writes lost",
-      "copy: write(key &quot;x&quot;, value 3)",
+      "cut off from n2, n3, n4",
+      "duplicate: write(key &quot;x&quot;, value 3)",
       "forged: vote(7)",
       "of unknown origin: vote(2)",
     ]) {
@@ -87,17 +97,78 @@ describe("a space-time diagram as SVG", () => {
     const trace = corpus("v1-links-restart");
     const marked = new Set(trace.events.filter(({ kind }) => kind === "answer").map(({ id }) => id));
     const picture = exportSvg(trace, { marked, only: causalSlice(trace, [...marked]) });
-    expect(picture.match(/r="15"/g)).toHaveLength(marked.size);
-    expect(picture.match(/stroke-dasharray="3 3"/g)).toBeNull();
-    expect(exportSvg(trace, { all: true }).match(/stroke-dasharray="3 3"/g)).not.toBeNull();
+    expect(picture.match(/ r="10"/g)).toHaveLength(marked.size);
+    expect(picture.match(/stroke-dasharray="5 4"/g)).toBeNull();
+    expect(exportSvg(trace, { all: true }).match(/stroke-dasharray="5 4"/g)).not.toBeNull();
   });
 
   it("has enough contrast in both the light and the dark palette", () => {
-    for (const { paper, lane, ...inks } of [light, dark]) {
+    for (const { surface: paper, shade, lane, ...inks } of Object.values(exportThemes)) {
       for (const [ink, colour] of Object.entries(inks))
         expect([ink, contrast(colour, paper) >= 4.5]).toEqual([ink, true]);
       expect(contrast(lane, paper)).toBeGreaterThanOrEqual(3);
+      expect(contrast(inks.text, shade)).toBeGreaterThanOrEqual(4.5);
     }
+  });
+
+  it("has the studio's colours, and takes the dark ones if the viewer prefers them", () => {
+    const css = readFileSync(new URL("../../../studio/theme.css", import.meta.url), "utf8").replace(
+      "#fff;",
+      "#ffffff;",
+    );
+    const themes = css.split(":root.dark").map((part) => [...part.matchAll(/--([\w-]+): (#\w+);/g)]);
+    expect(themes.map((found) => Object.fromEntries(found.map((one) => one.slice(1))))).toMatchObject([light, dark]);
+    const [usual, preferred] = exportSvg(corpus("v1-partition")).split("@media (prefers-color-scheme:dark)");
+    expect(usual).toContain(`.f-surface{fill:${light.surface}}`);
+    expect(preferred).toContain(`.f-surface{fill:${dark.surface}}`);
+  });
+
+  it("draws the clients' history, also if the processes are not numbered from 0", () => {
+    const build = new TraceBuilder([]);
+    const call = build.add("call", 7, { name: "read", data: [] });
+    build.deliver(build.send(7, 9, "query", { cause: call }));
+    build.add("answer", 7, { name: "readReturn", data: ["tea"], cause: build.deliver(build.send(9, 7, "reply")) });
+    const nodes = [
+      { id: 7, name: "Ann" },
+      { id: 9, name: "server" },
+    ];
+    const texts = textsOf(exportSvg(build.trace({ nodes })));
+    expect(texts).toEqual(expect.arrayContaining(["CLIENTS", "at Ann", "read", "→ &quot;tea&quot;", "server"]));
+  });
+
+  it("draws only the requested kinds, and these may be hidden ones", () => {
+    const build = new TraceBuilder(["a", "b"]);
+    const call = build.add("call", 0, { name: "put", data: [1] });
+    for (const name of ["one", "two", "three", "four", "five"])
+      build.add("request", 0, { name, data: [], cause: call });
+    build.deliver(build.send(0, 1, "m"));
+    for (const kind of ["crash", "timer"] as const) build.add(kind, 1, { name: "tick" });
+    const texts = textsOf(exportSvg(build.trace(), { kinds: new Set(["request", "timer"]) })).join("\n");
+    for (const words of ["one", "two", "three", "four", "five", "timeout tick"]) expect(texts).toContain(words);
+    expect(texts).not.toMatch(/put|down|message/);
+  });
+
+  it("says that a message of a process to itself is forged", () => {
+    const build = new TraceBuilder(["a"]);
+    const details = { peer: 0, data: { kind: "vote", term: 7 } };
+    build.add("deliver", 0, { ...details, cause: build.add("fault", 0, { ...details, name: "forged" }) });
+    expect(textsOf(exportSvg(build.trace()))).toContain("forged: vote(7)");
+  });
+
+  it("names the twin that sends a message", () => {
+    const build = new TraceBuilder(["a", "b"]);
+    build.deliver(build.send(0, 1, { kind: "vote", term: 1 }, { twin: 1 }));
+    expect(textsOf(exportSvg(build.trace()))).toContain("twin 1: vote(1)");
+  });
+
+  it("tints the cycle of a run that repeats forever", () => {
+    const build = new TraceBuilder(["a", "b"]);
+    build.add("call", 0, { name: "put", data: [] });
+    const loop = build.add("timer", 0, { name: "retry" });
+    build.drop(build.send(0, 1, "m", { cause: loop }));
+    const violation = { property: "P", kind: "liveness", clause: "it never ends", events: [], loop } as const;
+    const texts = textsOf(exportSvg(build.trace({ violation })));
+    expect(texts.filter((text) => text.includes("forever"))).toEqual(["↻ repeats forever"]);
   });
 
   it("escapes markup in names and texts", () => {
@@ -129,44 +200,41 @@ describe("a space-time diagram as SVG", () => {
   });
 });
 
-describe("the layout of a space-time diagram", () => {
-  const layouts = names.map((name) => {
-    const view = viewOf(corpus(name));
-    const drawn = selectedEvents(view, { kinds: kindsDrawn, only: undefined, marked: new Set() });
-    return { view, drawn, layout: layoutSvg(view, drawn) };
-  });
-
-  it("places later events and effects further right", () => {
-    for (const { view, drawn, layout } of layouts) {
-      for (const a of drawn) {
-        for (const b of drawn) if (a.at < b.at) expect(layout.x(a)).toBeLessThan(layout.x(b));
-        const cause = view.events[view.indexOf(a.cause ?? -1)];
-        if (cause !== undefined && drawn.includes(cause)) expect(layout.x(cause)).toBeLessThan(layout.x(a));
-      }
-    }
-  });
-
-  it("spaces the events of a lane apart, except simultaneous sends", () => {
-    for (const { drawn, layout } of layouts) {
-      for (const [at, a] of drawn.entries()) {
-        for (const b of drawn.slice(at + 1)) {
-          if (a.node !== b.node || [a.kind, b.kind].includes("drop")) continue;
-          const fan = a.kind === "send" && b.kind === "send" && a.at === b.at;
-          expect(layout.x(b) - layout.x(a)).toBeGreaterThanOrEqual(fan ? 0 : 29);
-        }
-      }
-    }
-  });
-
-  it("gives a slower message a wider arrow", () => {
+describe("the steps of a diagram", () => {
+  /** Each message has another text, so that a summary keeps all of them. */
+  const pingPong = (count: number): Trace => {
     const build = new TraceBuilder(["a", "b"]);
-    const quick = build.send(0, 1, "quick", { at: 0 });
-    build.deliver(quick, { at: 10 });
-    const slow = build.send(0, 1, "slow", { at: 100 });
-    build.deliver(slow, { at: 150 });
-    const view = viewOf(build.trace());
-    const { x } = layoutSvg(view, view.events);
-    const [from, to, later, latest] = view.events.map(x) as [number, number, number, number];
-    expect(latest - later).toBeGreaterThan(to - from);
+    for (let at = 0; at < count; at++) {
+      const name = String(at).replace(/\d/g, (digit) => "abcdefghij"[Number(digit)]!);
+      build.deliver(build.send(at % 2, 1 - (at % 2), name));
+    }
+    return build.trace();
+  };
+
+  it.each(names)("each step of %s has its number once", (name) => {
+    const trace = corpus(name);
+    expect(numbersIn(exportSvg(trace, { all: true }))).toEqual(upTo(countedEvents(trace.events)));
+  });
+
+  it("messages that are lost at one place share a tag", () => {
+    const build = new TraceBuilder(["a", "b"]);
+    for (const send of build.broadcast(0, [1, 1], "m")) build.drop(send);
+    expect(textsOf(exportSvg(build.trace(), { all: true }))).toContain("1, 2");
+  });
+
+  it("the strips of a page keep its width, and have each step once, and each label", () => {
+    const picture = svgForPage(pingPong(30), 800)!;
+    expect(Number(/ width="(\d+)"/.exec(picture)![1])).toBeLessThanOrEqual(800);
+    expect(numbersIn(picture)).toEqual(upTo(30));
+    expect(new Set(textsOf(picture).filter((text) => /^&quot;[a-j]+&quot;$/.test(text))).size).toBe(30);
+  });
+
+  it.each([
+    [200, {}],
+    [SVG_EVENTS_MAX / 2, { all: true }],
+  ])("a file with %i messages has every step, in less than 2 kB each, with %o", (count, options) => {
+    const picture = exportSvg(pingPong(count), options);
+    expect(numbersIn(picture)).toEqual(upTo(count));
+    expect(picture.length).toBeLessThan(2_000 * count);
   });
 });

@@ -359,7 +359,9 @@ const drawSends = (line: TextLine, row: SendsRow, lanes: Lanes, { glyphs }: Layo
 };
 
 const drawBand = (line: TextLine, { event }: BandRow, lanes: Lanes, { glyphs, gutter, textColumn }: Layout): void => {
-  const [stroke, crossing] = event.kind === "note" ? [" ", glyphs.paused] : glyphs.band;
+  const isNote = event.kind === "note";
+  const stroke = isNote ? " " : glyphs.band[0];
+  const crossing = isNote ? glyphs.paused : glyphs.band[1];
   for (let column = gutter; column < textColumn - 1; column++) {
     line.put(column, lanes.columns().includes(column) ? crossing : stroke, "fault");
   }

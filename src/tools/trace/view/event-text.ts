@@ -101,7 +101,8 @@ const groupsText = (
   { left, right, form }: { readonly [field: string]: unknown },
   view: TraceView,
 ): string | undefined => {
-  const [one, other] = [groupText(left, view), groupText(right, view)];
+  const one = groupText(left, view);
+  const other = groupText(right, view);
   if (one === undefined || other === undefined) return undefined;
   return `${one} ${form === "one-way" ? ">" : "|"} ${other}${typeof form === "string" ? ` (${form})` : ""}`;
 };

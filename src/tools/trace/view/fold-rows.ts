@@ -25,10 +25,12 @@ export const repetitionsIn = <Row>(
   sortOf: (row: Row) => string,
 ): ReadonlyMap<Row, Repetition> => {
   const sorts = rows.map(sortOf);
-  const [counts, seen] = [countsOf(sorts), new Map<string, number>()];
+  const counts = countsOf(sorts);
+  const seen = new Map<string, number>();
   const repetitions = new Map<Row, Repetition>();
   for (const [at, sort] of sorts.entries()) {
-    const [ordinal, count] = [(seen.get(sort) ?? 0) + 1, counts.get(sort)!];
+    const ordinal = (seen.get(sort) ?? 0) + 1;
+    const count = counts.get(sort)!;
     seen.set(sort, ordinal);
     if (ordinal > 1 && count >= occurrencesMin) repetitions.set(rows[at]!, { ordinal, count });
   }

@@ -33,7 +33,8 @@ export const isLie = (event: TraceEvent, view: TraceView): boolean => {
   return known.get(view.events)!.has((view.sendOf(event) ?? event).id);
 };
 
-const twinPrefix = (event: TraceEvent, view: TraceView): string => {
+/** Names the twin that sends a message or has a timeout; empty for any other process. */
+export const twinPrefix = (event: TraceEvent, view: TraceView): string => {
   const { twin } = view.sendOf(event) ?? event;
   return twin === undefined ? "" : `twin ${twin}: `;
 };

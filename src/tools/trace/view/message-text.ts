@@ -117,7 +117,9 @@ class LabelWriter {
 
   /** Formats a value inside a label. `format` is one of the formats that a template can name. */
   value(value: unknown, format?: string): string {
-    if (this.#depth === DEPTH_MAX || this.#values++ >= VALUES_MAX) return "…";
+    if (this.#depth === DEPTH_MAX) return "…";
+    this.#values++;
+    if (this.#values > VALUES_MAX) return "…";
     this.#depth++;
     const text =
       format?.includes("/") && !format.endsWith("[]")
@@ -161,7 +163,8 @@ class LabelWriter {
     const alike = (part: unknown) => parts.filter((other) => equal(unwrapped(other), unwrapped(part)));
     const groups = parts.map(alike).filter(([first], at) => parts.indexOf(first) === at);
     if (groups.length > this.#itemsMax) {
-      [this.certificates, this.hasShortenedList] = ["signers only", true];
+      this.certificates = "signers only";
+      this.hasShortenedList = true;
       return `[${parts.length} ${signedBy(parts)}]`;
     }
     if (this.certificates === "none") this.certificates = "whole";

@@ -14,9 +14,20 @@ export interface Narration {
   readonly excerpt?: { readonly events: ReadonlySet<EventId>; readonly omitted: string };
 }
 
-/** A trace with captions, which its diagrams show. Trace files don't store the captions. */
+/** What a run's scenario and checker know about the clients' operations. */
+export interface ClientHistory {
+  /** For each request, the indications that complete it. */
+  readonly replies?: ReadonlyMap<string, readonly string[]> | undefined;
+  /** Calls in an order in which they can have taken effect. */
+  readonly linearization?: readonly EventId[] | undefined;
+  /** Whether the trace ends before its run, as that of an example does. A pending operation may then take effect later. */
+  readonly isCutShort?: boolean;
+}
+
+/** A trace with captions and a history, which its diagrams show. Trace files store neither. */
 export interface NarratedTrace extends Trace {
   readonly narration?: Narration;
+  readonly history?: ClientHistory;
 }
 
 const LINES_MAX = 12;

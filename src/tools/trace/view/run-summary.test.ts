@@ -51,7 +51,8 @@ describe("the summary of a run without a violation", () => {
 
   it("a summary too wide for a slide is split into strips, each with the lane names", () => {
     const long = new TraceBuilder(["p0", "p1"]);
-    for (let round = 0; round < 20; round++) long.deliver(long.send(round % 2, 1 - (round % 2), "x".repeat(round + 1)));
+    for (const [round, letter] of [..."abcdefghijklmnopqrstuvwxyzABCD"].entries())
+      long.deliver(long.send(round % 2, 1 - (round % 2), letter));
     const picture = exportSvg(long.trace());
     const names = picture.match(/>p1<\/text>/g)!;
     expect(names.length).toBeGreaterThan(1);

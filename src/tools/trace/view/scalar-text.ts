@@ -30,7 +30,8 @@ export const numberText = (value: number, wall = 0): string => {
  * Quotes a string. Padding only gives a message its size, so it is replaced by the total length: `"m1" padded to 40`.
  */
 export const stringText = (value: string, limit: number): string => {
-  let [start, end] = [0, value.length];
+  let start = 0;
+  let end = value.length;
   while (start < value.length && value[start] === value[0]) start++;
   while (end > 0 && value[end - 1] === value.at(-1)) end--;
   if (Math.max(start, value.length - end) < PADDING_MIN) return describe(value, limit);

@@ -21,12 +21,15 @@ const eventsNamedIn = (clause: string): readonly EventId[] =>
 /** Event ids are integers, so this id sorts a note directly before its event. */
 const justBefore = (id: EventId): EventId => id - 0.5;
 
+/** The id of the note that `focusOn` adds where a cycle starts. */
+export const loopNoteId = (loop: EventId): EventId => justBefore(loop);
+
 export const focusOn = (trace: Trace, { clause, kind, events, loop }: ViolationToDraw): ViolationFocus => {
   const named = eventsNamedIn(clause);
   const notes: TraceEvent[] = [];
   for (const { id, node, at } of trace.events) {
     if (id === loop)
-      notes.push({ id: justBefore(id), kind: "note", at, name: "from here on the run repeats forever:" });
+      notes.push({ id: loopNoteId(id), kind: "note", at, name: "from here on the run repeats forever:" });
     else if (named.includes(id)) notes.push({ id: justBefore(id), kind: "note", node, at, name: `event ${id}:` });
   }
   return {

@@ -1,6 +1,7 @@
 import { overlapOf } from "../../../../tools/lesson-engine/draw/place-labels.ts";
-import { sizeToFit, widthOf } from "../../../../tools/lesson-engine/draw/shapes.ts";
+import { sizeToFit } from "../../../../tools/lesson-engine/draw/shapes.ts";
 import { type LessonView, type Mark, sketchWidth } from "../../../../tools/lesson-engine/sketch.ts";
+import { widthOf } from "../../../../tools/trace/svg/text-width.ts";
 
 const sizeMin = 9;
 
