@@ -78,7 +78,7 @@ export class DatabaseProcess {
     machine.tcp.listen({ address: "::", port: server.port, accept });
     this.#step(() => {
       if (isFirstStart) supervisor.restore();
-      // This also kills the previous start. Nobody has given it a turn since its crash.
+      // This kills the processes of the previous start. They have had no turn since its simulated crash.
       supervisor.start({
         seed: process.random.word(),
         syncUsMax: machine.syncUsMax,

@@ -149,8 +149,9 @@ export class Supervisor {
   }
 
   /**
-   * Runs a tool of the server in the folder. A killed `initdb` would leave shared memory behind. So no signal for the
-   * command reaches the tool, and it holds the pipe whose end makes the supervisor remove the folder.
+   * Runs a tool of the server in the folder. A killed `initdb` would leave shared memory behind, so the tool is detached
+   * from the command's signals. It also holds the pipe of commands open, so that the supervisor removes the folder only
+   * after the tool has ended.
    */
   runTool(program: string, args: readonly string[]): Promise<string> {
     const options = { ...serverUser, cwd: this.folder, env: { TZ: "UTC" }, detached: true };

@@ -17,7 +17,7 @@ export interface TestSite {
   readonly calls: Calls;
   readonly faults: Faults;
   readonly crashLoops: CrashLoops;
-  /** By host: who waits for the end of its process. */
+  /** By host: the callbacks that wait for the end of its process. */
   readonly exitWaiters: Map<NodeId, ((exit: Exit) => void)[]>;
   /** Programs may fail for this long after the faults, for example until a lease has expired. */
   readonly recoveryUsMax: number;

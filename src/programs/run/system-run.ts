@@ -90,7 +90,7 @@ export class SystemRun implements BoxRun {
   #remarkOnAssertions: (() => void) | undefined;
   #escape: string | undefined;
   #idle: string | undefined;
-  /** From then on, only the programs can violate a property. */
+  /** Once the test has ended, only the programs can violate a property. */
   #hasTestEnded = false;
 
   constructor(plan: SystemPlan, engine: BoxEngine, planned: readonly PlannedFault[]) {
@@ -203,7 +203,11 @@ export class SystemRun implements BoxRun {
   #launchDatabase(process: SimulatedProcess, database: Database): void {
     const { node } = process.machine;
     const counts = this.#connectionCounts;
-    const nextName = (): string => `#${counts.set(node, (counts.get(node) ?? 0) + 1).get(node)}`;
+    const nextName = (): string => {
+      const count = (counts.get(node) ?? 0) + 1;
+      counts.set(node, count);
+      return `#${count}`;
+    };
     new DatabaseProcess(process, database, this.#machines[node]!.starts === 1, nextName);
   }
 

@@ -108,6 +108,15 @@ it("without a slip, the election is refuted, and the counterexample has all that
   expect(textOf(report)).not.toContain("Handled:");
 });
 
+it("a counterexample shows more than a label of a list that the invariant read", () => {
+  const module = {
+    ...election(),
+    init: () => ({ isLeader: false, terms: Array.from({ length: 40 }, (_, at) => 100 + at) }),
+  };
+  const report = reportOf({ module, properties: [atMostOne((s) => s.terms.length > 0 && s.isLeader)] });
+  expect(textOf(report)).toMatch(/The invariant read:.*138,\s+139\]/s);
+});
+
 it("a counterexample shows the process that never changed, if the invariant fails because of it", () => {
   const module = { ...election(), init: ({ self }: Any) => ({ successor: 1 - self }), upon: { links: { deliver } } };
   const linked = invariant<Any>("I", "", (all, up) => all.every((s) => up.includes(s.successor)));

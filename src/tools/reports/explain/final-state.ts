@@ -7,7 +7,7 @@ import type { Snapshot } from "../../simulator/index.ts";
 import { type PackedItem, packed, truncateNames } from "../../trace/text/text-line.ts";
 import { oneLine } from "../../trace/view/event-text.ts";
 import type { LabelContext } from "../../trace/view/message-text.ts";
-import { isCopyOf } from "./change-text.ts";
+import { isCopyOf, valueLabel } from "./change-text.ts";
 import { diskTexts, variableText, variableWidth } from "./disk-text.ts";
 import { readsOf } from "./invariant-reads.ts";
 import { depthOf } from "./link-layers.ts";
@@ -131,9 +131,9 @@ export const invariantLines = (ending: Ending, holds: Predicate | undefined): re
   const textOf = (node: NodeId, name: string): string => {
     const variable = log.variablesOf(node).find((one) => keyOf(one) === keyOf({ kind: "field", module: port, name }));
     const value = snapshot.state<{ readonly [name: string]: unknown }>(node, port)[name];
-    const text = variable === undefined ? describe(value) : variableText(variable, context);
+    const label = variable && valueLabel(variable.value, name, context, variableWidth, variableWidth);
     // The cause may be in the part that a label leaves out.
-    return `${oneLine(name)} = ${/…|\d more/.test(text) ? describe(value, readLengthMax) : text}`;
+    return `${oneLine(name)} = ${label === undefined || label.isAbridged ? describe(value, readLengthMax) : label.text}`;
   };
   const itemsOf = (node: NodeId): readonly PackedItem[] =>
     [...(reads.get(node) ?? [])].map((name) => ({ text: textOf(node, name), isKept: true }));

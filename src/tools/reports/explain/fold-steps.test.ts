@@ -4,7 +4,7 @@ import { foldedSteps } from "./fold-steps.ts";
 import type { Step } from "./run-steps.ts";
 
 /** A step: its sort, which begins with the letter of its process, its change, and the index of the step that sent it. */
-type Row = readonly [sort: string, change?: string, sentBy?: number];
+type Row = readonly [sort: string, change?: string | undefined, sentBy?: number];
 
 /** The indices of the steps that stay. */
 const shownOf = (rows: readonly Row[], marked?: number): readonly number[] => {

@@ -239,9 +239,9 @@ describe("a search with the faults of disks and clocks", () => {
   };
 
   it("makes the request setBackRequest at every process whose disk is set back", () => {
-    const upon = { ...stamper.upon, request: { restored: () => undefined } };
+    const restorable = { ...stamper, upon: { ...stamper.upon, request: { restored: () => undefined } } };
     const faults = { crashes: 0, setBacks: 1, setBackRequest: "restored" };
-    const more = { stack: stack({ ...stamper, upon }, { links: network() }), faults };
+    const more = { stack: stack(restorable, { links: network() }), faults };
     const runs = tracedRuns(prepare(polling(100, weakest, more as Partial<Setup>)), 12);
     const notified = runs.map(
       ({ trace }) => new Set(trace!.events.flatMap(({ name, node }) => (name === "restored" ? [node] : []))).size,

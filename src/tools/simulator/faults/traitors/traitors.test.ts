@@ -134,8 +134,13 @@ it.each([true, false])("traitors can sign as an identity that is no process only
   const deliver: typeof module.upon.links.deliver = (_s, io, from, m) => {
     if (typeof m === "object" && io.verify(m) && m.signer === nodes.length) io.up.heard(from, m.body);
   };
-  const wary = stack({ ...module, upon: { ...module.upon, links: { deliver } } }, { links: network() });
-  const setup = { n: 4, f: 1, stack: wary, faults: { outsider, behaviours: ["fabricate" as const] } };
+  const watchful: typeof module = { ...module, upon: { ...module.upon, links: { deliver } } };
+  const setup = {
+    n: 4,
+    f: 1,
+    stack: stack(watchful, { links: network() }),
+    faults: { outsider, behaviours: ["fabricate" as const] },
+  };
   const [verdict] = runCampaign(prepare(talking(model, scripts, setup, [consistency])), {
     runs: 30,
     shrinkRunsMax: 0,
