@@ -1,11 +1,22 @@
-import { closeSync, ftruncateSync, openSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import {
+  chownSync,
+  closeSync,
+  ftruncateSync,
+  openSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
 import { join } from "node:path";
 import { expect, it, vi } from "vitest";
 import { DiskFullError, nodeFiles } from "../../../src/service/host/index.ts";
 import { verifyDirectory } from "../../../src/service/server/replica/verify-directory.ts";
 import { filesWith } from "../../support/files-with.ts";
+import { quorateHere } from "../cli/command.ts";
 import { eventually } from "../processes/replica-processes.ts";
-import type { LocalReplicas } from "../service/local-replicas.ts";
+import { LocalReplicas } from "../service/local-replicas.ts";
 import {
   directoryOf,
   expectContent,
@@ -94,4 +105,26 @@ it("verifying names each damaged small file, and says that it can't judge a torn
   const paths = ["superblock.mirror", "replica.json"].map((name) => join(directory, name));
   for (const path of paths) writeFileSync(path, "");
   expect((await verifyDirectory(directory)).damage).toEqual(paths.map((path) => `${path} is damaged or missing`));
+});
+
+it("recover, mark-restored and a restore leave the files to the replica's user, even if root runs them", async () => {
+  await using replicas = await LocalReplicas.start({ replicas: 1 });
+  const directory = directoryOf(replicas, 0);
+  const saved = join(replicas.cluster.directory, "saved");
+  await quorateHere(["snapshot", "save", saved, "--data", replicas.cluster.directory]);
+  await stopAll(replicas);
+  const paths = () =>
+    [".", ...readdirSync(directory, { recursive: true, encoding: "utf8" })].map((name) => join(directory, name));
+  // Only root can give a file away. For any other user, nothing may change.
+  const owner = process.geteuid?.() === 0 ? 4_242 : statSync(directory).uid;
+  const ownersAfter = async (...words: string[]): Promise<number[]> => {
+    if (owner === 4_242) for (const path of paths()) chownSync(path, owner, owner);
+    expect(await quorateHere([...words, "--config", replicas.cluster.replicaFiles.get(0)!])).toMatchObject({
+      status: 0,
+    });
+    return [...new Set(paths().map((path) => statSync(path).uid))];
+  };
+  expect([await ownersAfter("mark-restored"), await ownersAfter("recover")]).toEqual([[owner], [owner]]);
+  for (const name of readdirSync(directory)) rmSync(join(directory, name), { recursive: true });
+  expect(await ownersAfter("snapshot", "restore", saved)).toEqual([owner]);
 });

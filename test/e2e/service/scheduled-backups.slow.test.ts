@@ -108,12 +108,13 @@ it("--keep deletes a file that it can't read back, and only warns if no replica 
   expect([readdirSync(folder).length, existsSync(old)]).toEqual([1, false]);
 });
 
-it("a backup that fails deletes nothing, and only one that succeeds shows in the metrics of all replicas", async () => {
+it("a backup that fails deletes nothing, and only one with --keep that succeeds shows in the metrics of all replicas", async () => {
   await using local = await LocalReplicas.start();
   const folder = folderIn(local);
   const times = () => Promise.all([0, 1, 2].map((id) => backupSecondsOf(local, id)));
   writeFileSync(join(folder, "test-20200101T030000Z.snapshot"), snapshotOf("test"));
   expect(await save(local, folder, "--keep", "1", "--member", "9")).toMatchObject({ status: 64 });
+  expect(await save(local, join(local.cluster.directory, "single"))).toMatchObject({ status: 0 });
   expect([readdirSync(folder), await times()]).toEqual([["test-20200101T030000Z.snapshot"], [0, 0, 0]]);
   const startSeconds = Math.floor(Date.now() / 1_000);
   expect(await save(local, folder, "--keep", "1")).toMatchObject({ status: 0, stderr: "" });
@@ -150,8 +151,9 @@ it("a save replaces an earlier snapshot, but no other file", async () => {
   };
   copyFileSync(local.cluster.clusterFile, file);
   await expectRefused([file], "is not a readable snapshot: name another file");
-  const copied = await quorateHere(["snapshot", "from-etcd", file, "--endpoints", "127.0.0.1:1"]);
-  expect(copied).toMatchObject({ status: 64, stderr: expect.stringContaining("is not a readable snapshot") });
+  const copyEtcd = () =>
+    quorateHere(["snapshot", "from-etcd", file, "--endpoints", addressText(local.servers.get(0)!.clientAddress)]);
+  expect(await copyEtcd()).toMatchObject({ status: 64, stderr: expect.stringContaining("is not a readable snapshot") });
   writeFileSync(file, snapshotOf("another"));
   await expectRefused([file], 'is a snapshot of cluster "another"');
   await expectRefused([file, "--keep", "1"], "there is no folder");
@@ -161,6 +163,10 @@ it("a save replaces an earlier snapshot, but no other file", async () => {
     writeFileSync(file, content);
     expect(await save(local, file)).toMatchObject({ status: 0 });
   }
+  expect(await copyEtcd()).toMatchObject({
+    status: 64,
+    stderr: expect.stringContaining('is a snapshot of cluster "test"'),
+  });
 });
 
 it("a snapshot can go to the standard output", async () => {

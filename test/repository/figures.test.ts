@@ -1,5 +1,5 @@
-// Compares the figures in the prose of the store's pages with the constants that cause them. Most are times that no test
-// could wait for. limits.test.ts does the same for the tables of limits.
+// Compares the figures in the manual's prose with the constants that cause them. Most are times and sizes that no
+// test can afford to reach. limits.test.ts does the same for the tables of limits.
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { constantIn } from "./constant-in.ts";
@@ -14,6 +14,7 @@ const units = {
   days: 86_400_000,
   KiB: 2 ** 10,
   MiB: 2 ** 20,
+  MB: 2 ** 20,
   GiB: 2 ** 30,
   "%": 0.01,
 };
@@ -90,11 +91,22 @@ const figures: Readonly<Record<string, readonly Figure[]>> = {
     ["has reached {99 %} of its quota", "service/server/frontends/etcd/services/alarms.ts", "fullShare"],
   ],
   "reference/command-line.md": [
+    ["but at least {5 s}", "tools/workers/worker-pool.ts", "loadMsMin"],
     ["at most {64} keys at a time", "cli/commands/operate/snapshot/from-etcd/etcd-pages.ts", "pageKeysMax"],
     ["and {5 s} later sends SIGKILL", "tools/child-processes/process-tree.ts", "graceMs"],
     ["quorate first waits {0.5 s}", "cli/commands/store/lock/run-guarded.ts", "signalDelayMsMax"],
   ],
   "reference/limits.md": [
+    ["at most {200} nodes", "cli/commands/verify/maelstrom/test-flags.ts", "nodesMax"],
+    ["and {10,000} clients", "cli/commands/verify/maelstrom/test-settings.ts", "clientsMax"],
+    ["more than {10 s} to answer", "tools/maelstrom/cluster.ts", "initTimeoutMs"],
+    ["{500} levels of nesting", "tools/maelstrom/envelope.ts", "depthMax"],
+    ["{128 MB} of messages are in flight", "tools/maelstrom/network.ts", "delayedLengthMax"],
+    ["services hold {128 MB}", "tools/maelstrom/services.ts", "storedLengthMax"],
+    ["history has {64 MB}", "tools/maelstrom/recorder.ts", "historyLengthMax"],
+    ["the first {300,000} events", "tools/maelstrom/journal.ts", "journalEventsMax"],
+    ["events or {64 MB}", "tools/maelstrom/journal.ts", "journalLengthMax"],
+    ["its first {4 MB}", "tools/maelstrom/node-log.ts", "partLengthMax"],
     ["does {256 KiB} of work for one connection", "service/replication/apply/work.ts", "sliceWork"],
     ["After every {1 MiB} of work", "service/replication/replica/answering.ts", "stepWorkMax"],
     ["more than {four} pending reads", "service/server/frontends/etcd/backend/backend.ts", "sharedReadsMax"],
@@ -177,6 +189,35 @@ const figures: Readonly<Record<string, readonly Figure[]>> = {
     ["the default is {10 s}", "service/client/coordination/lease.ts", "ttlMs"],
     ["for a long lease {1 %} of its time to live", "service/replication/replica/service-time.ts", "lostShareMax"],
     ["`timeoutMs`, {10 s} by default", "service/client/connection/service-connection.ts", "timeoutMs"],
+  ],
+  "verify/databases.md": [
+    ["takes {30} real seconds for one step", "programs/databases/database-process.ts", "secondsMax"],
+    ["at most {1,024} connections", "programs/databases/supervisor.ts", "connectionsMax"],
+    ["at most {256 MiB} at once", "programs/databases/supervisor.ts", "sentBytesMax"],
+    ["the {ten} virtual seconds", "programs/databases/offline-server.ts", "leadUs", 1e-6],
+  ],
+  "verify/programs.md": [
+    ["about {128 MiB} at most", "programs/modules/cached-compiler.ts", "cacheBytesMax"],
+    ["the default is {10,000}", "programs/run/fault-plan.ts", "durationMsMaxDefault"],
+    ["more than {4 KiB} may be cut", "programs/disk/file-contents.ts", "pageBytes"],
+    ["has waited {13} seconds", "programs/network/connection-timer.ts", "briefBackOffUsMax", 13 / 12.6e6],
+  ],
+  "verify/counterexamples.md": [
+    ["has room for {400} steps", "tools/reports/draw-violation.ts", "rowsShownOfOne"],
+    ["A run of more than {12} steps", "tools/reports/explain/run-inputs.ts", "shortMax"],
+    ["The last {500} strings", "cli/terminal/replay-names.ts", "replayNamesMax"],
+  ],
+  "verify/histories.md": [["guesses up to {four}", "cli/commands/verify/check/find-initial.ts", "candidatesMax"]],
+  "verify/faults.md": [
+    ["about {20,000} events", "tools/simulator/harsh/measure-timescale.ts", "windowEventsMax"],
+    ["The default of {1,000} runs", "cli/commands/verify/run.ts", "runsDefault"],
+  ],
+  "verify/byzantine.md": [
+    ["about {500} lies", "tools/simulator/faults/traitors/fabricator.ts", "liesMax"],
+    ["up to {24} altered copies", "tools/simulator/faults/traitors/fabricator.ts", "nearMissesOfMessageMax"],
+  ],
+  "reference/errors.md": [
+    ["runs for more than {5 seconds}", "cli/options/scenario-argument.ts", "stepSecondsOfFile", units.s],
   ],
 };
 
