@@ -59,7 +59,8 @@ export class ResultStreams<Result> {
     const stream = this.#streams.get(id);
     if (stream === undefined) return;
     stream.source = source;
-    if (stream.parts.push(part) >= partsBufferedMax) this.#connections.pause(source);
+    stream.parts.push(part);
+    if (stream.parts.length >= partsBufferedMax) this.#connections.pause(source);
     stream.wake();
   }
 

@@ -22,7 +22,8 @@ const runTasks = (): void => {
  * hundreds of connections would otherwise pay for one with each message.
  */
 export const atIterationEnd = (task: () => void): void => {
-  if (tasks.push(task) > 1 && scheduledWith === setImmediate) return;
+  tasks.push(task);
+  if (tasks.length > 1 && scheduledWith === setImmediate) return;
   scheduledWith = setImmediate;
   setImmediate(runTasks);
 };

@@ -25,6 +25,9 @@ export const rowOf = (table: TreeNode, key: Bytes): number => treeFind(table, ke
 /** The first keys of a range. */
 export const keysIn = (table: TreeNode, from: Bytes, end: Bytes | null, limit: number = table.size): Bytes[] => {
   const keys: Bytes[] = [];
-  treeVisit(table, { from, end }, (key) => keys.push(key) < limit);
+  treeVisit(table, { from, end }, (key) => {
+    keys.push(key);
+    return keys.length < limit;
+  });
   return keys;
 };

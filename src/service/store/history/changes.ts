@@ -136,7 +136,8 @@ export const changesAfter = (
     if (change === null || only === (change.isDeletion ? "put" : "delete")) return true;
     const event = eventOf(state, disk, key, change, request);
     all.bytes += key.length + (event.entry?.value.length ?? 0) + (event.previous?.value.length ?? 0);
-    return all.events.push(event) > 0;
+    all.events.push(event);
+    return true;
   };
   const sparse = skip ? null : sparseChanges(state, disk, span, after);
   if (sparse === null) visitChanges(history, disk, { after, skip: skip ?? 0, span }, visit);

@@ -29,7 +29,10 @@ export const sparseChanges = (
 ): (readonly [Bytes, Header])[] | null => {
   if (after < (history!.prunedThrough ?? 0)) return null;
   const lives: (readonly [Bytes, Cell])[] = [];
-  const take = (key: Bytes, cell: Cell): boolean => lives.push([key, cell]) <= sparseMax;
+  const take = (key: Bytes, cell: Cell): boolean => {
+    lives.push([key, cell]);
+    return lives.length <= sparseMax;
+  };
   const filter = { createdBy: Number.MAX_SAFE_INTEGER, modifiedAfter: after };
   if (!treeVisit(root, span, take, false, filter) || !visitTombstones(history!, span, take, filter)) return null;
   const changes: (readonly [Bytes, Header])[] = [];
@@ -38,7 +41,8 @@ export const sparseChanges = (
     while (cell !== null && cell.modRevision > after) {
       const header = headerAt(history!, disk, cell.link);
       assert(revisionOf(header) === cell.modRevision, "a version links to the change that wrote it");
-      if (changes.push([key, header]) > sparseMax) return null;
+      changes.push([key, header]);
+      if (changes.length > sparseMax) return null;
       cell = changeOf(header).replaced;
     }
   }

@@ -77,7 +77,8 @@ const filesToEmpty = (state: KeyValueState): readonly number[] => {
   for (const [file, { bytes, liveBytes, writtenAt }] of usage) {
     if (liveBytes === 0 || 2 * liveBytes > bytes || writtenAt > oldest || file === stream.file) continue;
     freedBytes += bytes - liveBytes;
-    if (files.push(file) === passFilesMax) return files;
+    files.push(file);
+    if (files.length === passFilesMax) return files;
   }
   return freedBytes >= state.root.size * freedPerKeyMin ? files : [];
 };

@@ -97,7 +97,8 @@ const addEntry = (reading: PartReader, key: Bytes, cell: Cell, past: Version | n
   const { request, meter, entries } = reading;
   const entry = keyValueOf(reading, key, past?.cell ?? cell, leaseShown(reading, key, past), formOf(request));
   meter.spent += keyBytes + key.length + entry.value.length;
-  return entries.push(entry) > 0;
+  entries.push(entry);
+  return true;
 };
 
 /** A fast path for one key at the current revision: a single search of the tree. */

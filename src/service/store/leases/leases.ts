@@ -60,7 +60,10 @@ export const allLeases = (leases: Leases): number[] => keysIn(leases.ttlMs, "", 
 /** The ids of all leases, in order of expiry. */
 export const leasesByExpiry = ({ byExpiry }: Leases): LeaseId[] => {
   const ids: LeaseId[] = [];
-  treeVisit(byExpiry, everyKey, (_key, { modRevision, version }) => ids.push(joinLeaseId(modRevision, version)) > 0);
+  treeVisit(byExpiry, everyKey, (_key, { modRevision, version }) => {
+    ids.push(joinLeaseId(modRevision, version));
+    return true;
+  });
   return ids;
 };
 

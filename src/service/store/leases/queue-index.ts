@@ -55,7 +55,8 @@ export const queueCandidates = (index: TreeNode, request: RangeRequest): Bytes[]
     // may sort first.
     if (keys.length > limit && created !== last) return false;
     last = created;
-    return keys.push(queue + row.slice(queue.length + digits)) <= candidatesMax;
+    keys.push(queue + row.slice(queue.length + digits));
+    return keys.length <= candidatesMax;
   };
   treeVisit(index, { from: queue + sortable(createRevisionMin), end: high }, take, sort.descending);
   return keys.length > candidatesMax ? null : keys;

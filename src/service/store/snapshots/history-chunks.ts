@@ -58,7 +58,8 @@ export const savedSegment = (state: KeyValueState, disk: Disk, segment: Readonly
     const { createRevision = 0, modRevision = 0, version = 0 } = replaced ?? {};
     slots.push(isDeletion ? -revision : revision, used, createRevision, modRevision, version, leaseNumberOf(lease));
     upperBits.push(upperBitsOf(lease));
-    return keys.push(key) > 0;
+    keys.push(key);
+    return true;
   });
   const saved = {
     keys,

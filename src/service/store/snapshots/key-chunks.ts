@@ -77,7 +77,8 @@ export const leavesOf = (
     }
     leafBytes += cell.length;
     bytes += key.length + cell.length;
-    return groups.at(-1)!.push([key, cell]) > 0;
+    groups.at(-1)!.push([key, cell]);
+    return true;
   });
   return { leaves: groups.map((rows) => leafOf(source, rows)), next };
 };

@@ -21,7 +21,8 @@ export class RequestPacer {
   async awaitTurn(call: Paced, requests: number): Promise<boolean> {
     const ticket = this.#queue.claim(call.connection, requests);
     if (ticket.turn !== null && !(await ticket.turn.finally(call.onEnd(() => ticket.end())))) return false;
-    if (this.#ofIteration.push(ticket) === 1) setImmediate(() => this.#endIteration());
+    this.#ofIteration.push(ticket);
+    if (this.#ofIteration.length === 1) setImmediate(() => this.#endIteration());
     return true;
   }
 

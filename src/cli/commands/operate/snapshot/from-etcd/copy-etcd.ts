@@ -70,7 +70,8 @@ const isNewIn = (known: Map<number, LeaseId>, lease: LeaseId): boolean => {
   if (other === lease) return false;
   if (other !== undefined || number === 0)
     throw usage(`lease ${lease} would get the same number as another one: revoke it in etcd`);
-  if (known.set(number, lease).size > coordinationLimits.leasesMax)
+  known.set(number, lease);
+  if (known.size > coordinationLimits.leasesMax)
     throw usage(`etcd has more than ${grouped(coordinationLimits.leasesMax)} leases, the limit: revoke some in etcd`);
   return true;
 };

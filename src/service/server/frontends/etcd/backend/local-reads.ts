@@ -90,7 +90,8 @@ export class LocalReads<Result> {
 
   /** Batches the reads of one iteration of the event loop, so that the replica handles them in one step. */
   #sendSoon(pending: Pending<Result>): void {
-    if (this.#unsent.push(pending) === 1) setImmediate(() => this.#send());
+    this.#unsent.push(pending);
+    if (this.#unsent.length === 1) setImmediate(() => this.#send());
   }
 
   #send(): void {
