@@ -74,6 +74,34 @@ const longFunction: Rule = (node, source) => {
   return `a function has ${lines} lines, the limit is ${functionLinesMax}: extract a part of it`;
 };
 
+const isAssignment = (node: ts.Node): node is ts.BinaryExpression =>
+  ts.isBinaryExpression(node) && node.operatorToken.kind === ts.SyntaxKind.EqualsToken;
+
+const sortedTexts = ({ elements }: ts.ArrayLiteralExpression | ts.ArrayBindingPattern): string =>
+  elements
+    .map((element) => element.getText())
+    .sort()
+    .join();
+
+/** Whether a node is `[a, b] = [x, y]`, in which a reader must count positions. A swap needs that form. */
+function isParallel(node: ts.Node): boolean {
+  if (!ts.isVariableDeclaration(node) && !isAssignment(node)) return false;
+  const target = isAssignment(node) ? node.left : node.name;
+  const written = isAssignment(node) ? node.right : node.initializer;
+  const value = written !== undefined && ts.isAsExpression(written) ? written.expression : written;
+  if (value === undefined || !ts.isArrayLiteralExpression(value) || value.elements.some(ts.isSpreadElement))
+    return false;
+  if (!ts.isArrayBindingPattern(target) && !ts.isArrayLiteralExpression(target)) return false;
+  return sortedTexts(target) !== sortedTexts(value);
+}
+
+const denseStatement: Rule = (node) => {
+  if (isParallel(node)) return "a parallel assignment: assign one thing per line";
+  if (isAssignment(node) && isAssignment(node.right)) return "a chained assignment: assign one thing per line";
+  const isComma = ts.isBinaryExpression(node) && node.operatorToken.kind === ts.SyntaxKind.CommaToken;
+  return isComma ? "a comma operator: do one thing per line" : undefined;
+};
+
 const testFunctions = /^(it|test|describe|suite|bench|context|ctx|t)$/;
 const waivers = /^(skip|only|todo|skipIf|runIf|fails|retry)$/;
 
@@ -148,9 +176,12 @@ function check(path: string): readonly Finding[] {
   const place = relative(root, path).replaceAll("\\", "/");
   const isShipped = !isTest && /(^|\/)src\//.test(place);
   const isTestCode = isTest || /^test\/|\/test-support\//.test(place);
-  const rules = [isShipped && longFunction, isTest && waivedTest, isTestCode && ownTimeLimit].filter(
-    (rule) => rule !== false,
-  );
+  const rules = [
+    isShipped && longFunction,
+    isShipped && denseStatement,
+    isTest && waivedTest,
+    isTestCode && ownTimeLimit,
+  ].filter((rule) => rule !== false);
   const findings = nodesOf(source).flatMap((node) =>
     rules.flatMap((rule) => {
       const text = rule(node, source);

@@ -246,6 +246,10 @@ describe("style", () => {
       ...expectedFindings(root, "test/repository/gates/style/limits.test.ts").map((place) =>
         expect.stringContaining(`${place} a time limit in a test`),
       ),
+      "test/repository/gates/style/src/dense.ts:2 a parallel assignment: assign one thing per line",
+      "test/repository/gates/style/src/dense.ts:3 a parallel assignment: assign one thing per line",
+      "test/repository/gates/style/src/dense.ts:5 a chained assignment: assign one thing per line",
+      "test/repository/gates/style/src/dense.ts:6 a comma operator: do one thing per line",
       "test/repository/gates/style/src/hidden-class.ts:2 a function has 77 lines, the limit is 70: extract a part of it",
       "test/repository/gates/style/src/long-function.ts:2 a function has 74 lines, the limit is 70: extract a part of it",
       "test/repository/gates/style/waived.test.ts:3 .skip in a test: tests must not be skipped, retried or expected to fail",
