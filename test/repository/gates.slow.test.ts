@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { dirname, join, posix } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { nodeComplaint } from "../../scripts/build/setup.mjs";
 import { importsOf } from "./import-graph.ts";
 
 // Runs each gate on an example that it must reject, which shows that the gate can fail.
@@ -339,13 +340,10 @@ describe("package gates and scripts", () => {
     expect(status).toBe(64);
   });
 
-  it("node: an old version is refused in one sentence", async () => {
-    const setup = (await import(join(root, "scripts/build/setup.mjs"))) as {
-      nodeComplaint(version: string): string | undefined;
-    };
-    expect(setup.nodeComplaint("20.18.3")).toMatch(/^Node 20\.19 or newer is needed and this is 20\.18\.3: /);
-    expect(setup.nodeComplaint("18.20.0")).toBeDefined();
-    expect(["20.19.0", "22.1.0", "24.21.0"].map(setup.nodeComplaint)).toEqual([undefined, undefined, undefined]);
+  it("node: an old version is refused in one sentence", () => {
+    expect(nodeComplaint("20.18.3")).toMatch(/^Node 20\.19 or newer is needed and this is 20\.18\.3: /);
+    expect(nodeComplaint("18.20.0")).toBeDefined();
+    expect(["20.19.0", "22.1.0", "24.21.0"].map(nodeComplaint)).toEqual([undefined, undefined, undefined]);
   });
 
   it("web: a missing browser is reported in one sentence", () => {
