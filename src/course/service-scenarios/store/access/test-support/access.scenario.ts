@@ -27,10 +27,8 @@ const holders = [
   { user: "bob", serial: "4" },
 ] as const;
 
-const [users, roles] = [
-  ["ann", "bob"],
-  ["one", "two"],
-] as const;
+const users = ["ann", "bob"] as const;
+const roles = ["one", "two"] as const;
 
 /** Key ranges that overlap, adjoin and leave gaps among the keys of the workload. */
 const ranges = [
