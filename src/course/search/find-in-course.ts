@@ -222,14 +222,13 @@ export const findInCourse = (query: string, own: readonly LessonText[] = []): Fo
   const isTopic = ({ item, hasAllWords }: Match<Hit>): boolean =>
     item.kind !== "step" && item.kind !== "glossary" && (hasAllWords || !isOneTerm);
   const items = bestOf(matches.filter(isTopic));
-  // Steps are ranked among themselves, since a caption could never compete with a title.
-  const steps = bestOf(matches.filter(({ item, hasAllWords }) => item.kind === "step" && hasAllWords));
+  const steps = matches.flatMap(({ item, hasAllWords }) => (item.kind === "step" && hasAllWords ? [item.step] : []));
   const ranked = items.flatMap((hit) => (hit.kind === "scenario" ? [hit.scenario] : []));
   return {
     definitions,
     ownLessons: items.flatMap((hit) => (hit.kind === "own" ? [hit.lesson] : [])),
     lessons: items.flatMap((hit) => (hit.kind === "lesson" ? [hit.lesson] : [])),
-    steps: bestOfEachLesson(steps.flatMap((hit) => (hit.kind === "step" ? [hit.step] : []))),
+    steps: bestOfEachLesson(steps),
     scenarios: [...new Set([...ranked, ...folder])],
     concepts: items.flatMap((hit) => (hit.kind === "concept" ? [hit.concept] : [])),
     unknownWords: words
