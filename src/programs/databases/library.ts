@@ -6,7 +6,7 @@ import { fileURLToPath } from "node:url";
 import { missing } from "../../tools/errors/cli-error.ts";
 import { manifestUrl } from "../../tools/package/built-files.ts";
 import { cacheFolder } from "../cache-folder.ts";
-import { runTool, startOf, type ToolError } from "./tools.ts";
+import { runTool, startOf, type ToolFailure } from "./tools.ts";
 
 const flags = ["-std=gnu11", "-O2", "-shared", "-fPIC", "-pthread", "-fvisibility=hidden", "-U_FORTIFY_SOURCE"];
 
@@ -42,7 +42,7 @@ export const checkPreloading = async (program: string, library: string): Promise
   const options = { cwd: dirname(library), env: { LD_PRELOAD: `./${basename(library)}` } };
   const exitCode = await runTool(program, ["--version"], options).then(
     () => 0,
-    (thrown: ToolError) => thrown.exitCode,
+    (thrown: ToolFailure) => thrown.exitCode,
   );
   if (exitCode !== unsupervisedExitCode)
     throw missing(

@@ -54,13 +54,8 @@ export const findTool = (names: readonly string[], packageName: string, beside?:
 };
 
 /** A program has ended with an error. The message is its complaint. */
-export class ToolError extends Error {
+export interface ToolFailure extends Error {
   readonly exitCode: number | null;
-
-  constructor(complaint: string, exitCode: number | null) {
-    super(complaint);
-    this.exitCode = exitCode;
-  }
 }
 
 /** Resolves with what a program prints, or rejects with its complaint. The watchdog of the worker keeps waiting. */
@@ -79,7 +74,8 @@ export const runTool = async (
   const ends = Promise.all([text(child.stdout!), text(child.stderr!), once(child, "close")]);
   const [stdout, stderr, [code]] = await ends.finally(() => clearInterval(beats));
   if (code === 0) return stdout;
-  throw new ToolError(child.killed ? `it takes over ${toolMsMax / 60_000} minutes` : lastLines(stderr), code);
+  const complaint = child.killed ? `it takes over ${toolMsMax / 60_000} minutes` : lastLines(stderr);
+  throw Object.assign(new Error(complaint), { exitCode: code }) satisfies ToolFailure;
 };
 
 /** The first bytes of a file, with one character for each. */

@@ -20,19 +20,20 @@ export const withAddress = (text: string, address: string | undefined): string =
 export const repeatTopic = (text: string, address: string | undefined): string =>
   withAddress(text, address?.slice(0, address.lastIndexOf(":")));
 
-/** Why a connection was refused or closed. The message ends with the address of the connection's other end. */
-export class RemoteError extends Error {
-  readonly #why: string;
-  readonly #address: string | undefined;
-
-  constructor(why: string, address: string | undefined, options?: ErrorOptions) {
-    super(withAddress(why, address), options);
-    this.#why = why;
-    this.#address = address;
-  }
-
-  /** The parts of an error's message. Any other error has no address. */
-  static partsOf(error: Error): { readonly why: string; readonly address: string | undefined } {
-    return #why in error ? { why: error.#why, address: error.#address } : { why: error.message, address: undefined };
-  }
+interface Refusal {
+  readonly why: string;
+  readonly address: string | undefined;
 }
+
+/** Not fields of the error, since `onEvent` passes it on to users. */
+const refusals = new WeakMap<Error, Refusal>();
+
+/** Why a connection was refused or closed. The message ends with the address of the connection's other end. */
+export const remoteError = (why: string, address: string | undefined, options?: ErrorOptions): Error => {
+  const error = new Error(withAddress(why, address), options);
+  refusals.set(error, { why, address });
+  return error;
+};
+
+/** The parts of the message of a `remoteError`. Any other error has no address. */
+export const refusalOf = (error: Error): Refusal => refusals.get(error) ?? { why: error.message, address: undefined };

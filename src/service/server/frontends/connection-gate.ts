@@ -5,7 +5,7 @@ import type { Address } from "../../host/index.ts";
 import { listenOptionsOf } from "../../host/listen-options.ts";
 import { handshakeFailureText } from "../../host/transport/handshake-failure.ts";
 import { listenErrorOf } from "../../host/transport/listen-error.ts";
-import { RemoteError, remoteAddressOf } from "../../host/transport/remote-address.ts";
+import { remoteAddressOf, remoteError } from "../../host/transport/remote-address.ts";
 
 /**
  * A client hangs up if the certificate names another member than it expects. The other replicas do so as long as they
@@ -42,7 +42,7 @@ export class ConnectionGate {
     const { connectionsMax, sharedConnections, ignoresHangUps = false, onConnection, onRefused } = this.#options;
     const limitReached = `limit of ${connectionsMax} connections reached`;
     const refuse = (why: string, address: string | undefined, options?: ErrorOptions): void =>
-      onRefused(new RemoteError(why, address, options));
+      onRefused(remoteError(why, address, options));
     server.maxConnections = connectionsMax;
     server.on("connection", (socket: Socket) => {
       // Read the address now, since it is gone when a failed handshake is reported.

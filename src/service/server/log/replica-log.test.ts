@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { configurationOf } from "../../consensus/raft/configuration.ts";
 import { raft } from "../../consensus/raft/raft.ts";
-import { RemoteError } from "../../host/transport/remote-address.ts";
+import { remoteError } from "../../host/transport/remote-address.ts";
 import { eventLevel, logText } from "../replica/event-text.ts";
 import { ClusterLog, tickMs } from "./cluster-log.ts";
 import { logEventsOf } from "./log-line.ts";
@@ -176,7 +176,7 @@ it("a process that was suspended says so once, before the consequences", () => {
 it("refusals from many ports are one summary, and don't hide an election", () => {
   const { lines, log, cluster } = following();
   for (let port = 1; port <= 1_000; port++)
-    log.emit({ kind: "client refused", error: new RemoteError("WHY", `[::1]:${port}`) });
+    log.emit({ kind: "client refused", error: remoteError("WHY", `[::1]:${port}`) });
   cluster.onView({ term: 2, leader: 0, configuration });
   log.flush();
   const at = "1970-01-01T00:00:10.000Z";

@@ -1,6 +1,6 @@
 import { isError } from "../../../model/plain/realm.ts";
 import type { HostEvent } from "../../host/index.ts";
-import { RemoteError, repeatTopic, withAddress } from "../../host/transport/remote-address.ts";
+import { refusalOf, repeatTopic, withAddress } from "../../host/transport/remote-address.ts";
 import { RepeatSummary } from "../../host/transport/repeat-summary.ts";
 import type { LogLevel, ReplicaEvent } from "../replica/replica-event.ts";
 import { safeLine } from "./safe-text.ts";
@@ -30,7 +30,7 @@ export type Note = (group: LogGroup, level: LogLevel, text: string, topic?: stri
 const topicOf = (event: Event): readonly [LogGroup, string] | null => {
   switch (event.kind) {
     case "client refused": {
-      const { why, address } = RemoteError.partsOf(event.error);
+      const { why, address } = refusalOf(event.error);
       return ["connections", repeatTopic(why, address)];
     }
     case "certificates refused":

@@ -1,7 +1,7 @@
 import type { Socket } from "node:net";
 import type { Address } from "../../../host/index.ts";
 import { timerMs } from "../../../host/timers/timer-limit.ts";
-import { RemoteError, remoteAddressOf } from "../../../host/transport/remote-address.ts";
+import { remoteAddressOf, remoteError } from "../../../host/transport/remote-address.ts";
 import { type FrameSocket, livenessCheckMs } from "../../../wire/frame-socket.ts";
 import type { Identity } from "../../requests/caller.ts";
 import type { FrontEndHandler } from "../../requests/request-handler.ts";
@@ -38,7 +38,7 @@ export class ClientListener {
         const identity = identify(socket);
         const address = remoteAddressOf(socket);
         const onRefused = (error: Error): void =>
-          options.onRefused(Object.assign(new RemoteError(error.message, address, { cause: error }), error));
+          options.onRefused(Object.assign(remoteError(error.message, address, { cause: error }), error));
         if (identity.kind !== "refused") return this.#accept(socket, identity, onRefused);
         socket.destroy();
         onRefused(new Error(identity.why));

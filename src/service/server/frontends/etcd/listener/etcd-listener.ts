@@ -4,7 +4,7 @@ import { setImmediate as nextIteration } from "node:timers/promises";
 import type { TLSSocket } from "node:tls";
 import { timerMs } from "../../../../host/timers/timer-limit.ts";
 import { handshakeFailureText } from "../../../../host/transport/handshake-failure.ts";
-import { RemoteError, remoteAddressOf } from "../../../../host/transport/remote-address.ts";
+import { refusalOf, remoteAddressOf, remoteError } from "../../../../host/transport/remote-address.ts";
 import { etcdAddressesOf } from "../../../config/etcd-configuration.ts";
 import type { ReplicaConfiguration } from "../../../config/replica-configuration.ts";
 import { type ClientLimits, defaultClientLimits } from "../../client-limits.ts";
@@ -119,7 +119,7 @@ export class EtcdListener {
       ignoresHangUps: true,
       onConnection: (socket) => this.#accept(socket),
       onRefused: (error, count) => {
-        const { why, address } = RemoteError.partsOf(error);
+        const { why, address } = refusalOf(error);
         this.#refuse(why, address, count);
       },
     });
@@ -156,6 +156,6 @@ export class EtcdListener {
   }
 
   #refuse(why: string, address: string | undefined, count?: number): void {
-    this.#options.onRefused(new RemoteError(`on the etcd address: ${why}`, address), count);
+    this.#options.onRefused(remoteError(`on the etcd address: ${why}`, address), count);
   }
 }
