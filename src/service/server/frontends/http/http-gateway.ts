@@ -4,7 +4,7 @@ import { type Connector, withConnector } from "../../../client/connection/replic
 import { KeyValueClient } from "../../../client/kv/key-value-client.ts";
 import { KeyValueError } from "../../../client/kv/store-errors.ts";
 import { errorText } from "../../../host/error-text.ts";
-import { refusalOf, remoteAddressOf, remoteError } from "../../../host/transport/remote-address.ts";
+import { remoteAddressOf, remoteError } from "../../../host/transport/remote-address.ts";
 import { keyValueLimits, keyValueMachine } from "../../../store/index.ts";
 import type { ClusterMember } from "../../../wire/cluster-file.ts";
 import { browserRefusalOf } from "../../admin/admin-listener.ts";
