@@ -9,7 +9,7 @@ import {
 } from "../../../tools/lesson-engine/index.ts";
 import type { Cell, Snapshot } from "../../../tools/simulator/index.ts";
 import type { CommitFrame, Decision } from "./transaction.ts";
-import { commitTones, participantColumn } from "./two-phase-commit.views.ts";
+import { commitTones, held, nothing, participantColumn } from "./two-phase-commit.views.ts";
 import type { Phase } from "./two-phase-participant.ts";
 
 const lanes = ["coordinator", "bank A", "bank B"];
@@ -58,7 +58,10 @@ const bankMarks = (bank: number, snapshot: Snapshot): readonly Mark[] => {
   const x = 170 + 100 * side;
   const { vote, outcome, locks } = participantColumn(snapshot, 1, bank);
   const mood = snapshot.isUp(bank) ? (phase === "ready" ? "puzzled" : "glad") : "crashed";
-  const facts = [{ ...vote, text: `voted ${vote.text}` }, outcome].filter(({ text }) => !text.endsWith("–"));
+  const facts = [
+    ...(vote === nothing ? [] : [{ ...vote, text: `voted ${vote.text}` }]),
+    ...(outcome === nothing ? [] : [outcome]),
+  ];
   return [
     {
       kind: "line",
@@ -71,7 +74,7 @@ const bankMarks = (bank: number, snapshot: Snapshot): readonly Mark[] => {
     },
     { kind: "text", x, y: 68, text: lanes[bank]!, isBold: true },
     { kind: "character", as: "server", x, y: 108, width: 60, mood, ...balanceOf(bank, snapshot) },
-    ...(locks.text === "held" ? padlock(x + 46 * side, 112) : []),
+    ...(locks === held ? padlock(x + 46 * side, 112) : []),
     ...facts.map((cell, row): Mark => ({ kind: "box", x, y: 155 + 25 * row, width: 84, height: 21, ...cell })),
   ];
 };

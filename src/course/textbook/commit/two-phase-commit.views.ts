@@ -11,7 +11,8 @@ export const commitTones: { readonly [word in CommitVote | Decision]: Tone } = {
   abort: "purple",
 };
 
-const nothing: Cell = { text: "–" };
+export const nothing: Cell = { text: "–" };
+export const held: Cell = { text: "held", tone: "amber" };
 const cellOf = (word: CommitVote | Decision): Cell => ({ text: word, tone: commitTones[word] });
 
 type Column = { readonly [row in "vote" | "outcome" | "locks"]: Cell };
@@ -37,7 +38,7 @@ export const participantColumn = ({ state, entries }: Snapshot, transaction: num
   return {
     vote: voted,
     outcome: phase === "ready" ? { text: "in doubt", tone: "amber" } : nothing,
-    locks: logged.length > 0 ? { text: "held", tone: "amber" } : nothing,
+    locks: logged.length > 0 ? held : nothing,
   };
 };
 

@@ -9,7 +9,7 @@ import type { AnyScenario, Cell, Snapshot } from "../../../tools/simulator/index
 import { atomicRegisterStack, oneWriterRegisterScenario } from "./atomic-register.scenario.ts";
 import { people } from "./linearization-points.picture.ts";
 import { registerEvent, writeBackMessage } from "./register.picture.ts";
-import { copiesView, intervalsView, linearizationPoints, operationCell, operationsOf } from "./register.views.ts";
+import { copyCell, intervalsView, linearizationPoints, operationCell, operationsOf } from "./register.views.ts";
 
 const places = ["park", "cafe", "zoo", "pool", "gym", "pier"];
 
@@ -45,10 +45,7 @@ export const pendingOperation = (lane: number, snapshot: Snapshot): Cell | null 
     : { ...operationCell(pending, snapshot), text: `writing ${input.value}` };
 };
 
-const faceOf = (lane: number, snapshot: Snapshot): Cell => {
-  const copy = copiesView(snapshot).rows[0]!.cells[lane]!;
-  return { ...copy, detail: copy.detail?.replace("version ", "v") ?? "" };
-};
+const faceOf = (lane: number, snapshot: Snapshot): Cell => ({ detail: "", ...copyCell(lane, snapshot, "v") });
 
 const writes: Deed = { kind: "request", at: "Alice" };
 

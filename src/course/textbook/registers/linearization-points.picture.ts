@@ -85,13 +85,13 @@ const drill = (snapshot: Snapshot): PointsDrill => {
   return {
     kind: "points",
     bars: operations.map((one) => {
-      const cell = operationCell(one, snapshot);
+      const { input, output } = one;
       const from = one.invokedAt - startAt;
       const to = one.returnedAt! - startAt;
       return {
-        ...cell,
-        text: cell.text.replace(/^\w+/, "$&s"),
-        isRead: one.input.kind === "read",
+        ...operationCell(one, snapshot),
+        text: input.kind === "write" ? `writes ${input.value}` : `reads ${output ?? "nothing"}`,
+        isRead: input.kind === "read",
         lane: one.node,
         from,
         to,

@@ -2,7 +2,7 @@
 import { type Mark, type Picture, type Sketch, withSketch } from "../../../tools/lesson-engine/index.ts";
 import type { QuorumsView, Snapshot } from "../../../tools/simulator/index.ts";
 import { registerEvent, registerMessage } from "./register.picture.ts";
-import { copiesView, operationsOf, quorumsView } from "./register.views.ts";
+import { copyCell, operationsOf, quorumsView } from "./register.views.ts";
 
 export const replicasOf = (n: number): readonly string[] => Array.from({ length: n }, (_, at) => `replica ${at + 1}`);
 
@@ -57,12 +57,12 @@ const sketchOf = (snapshot: Snapshot, r: number, w: number, skipped: number): Om
   };
   const written = countOf("write", `w = ${w}`, write);
   const asked = countOf("read", `r = ${r}`, read);
-  const copies = copiesView(snapshot).rows[0]!.cells;
+  const copies = snapshot.names.map((_, node) => copyCell(node, snapshot, "v"));
   const shared = [...names.keys()].filter((node) => write?.members.includes(node) && read?.members.includes(node));
   const replicas = copies.flatMap(({ text, tone = "plain", detail = "" }, node): readonly Mark[] => {
     const x = xs[node]!;
     const isShared = shared.includes(node);
-    const copy = `${text} ${detail.replace("version ", "v")}`;
+    const copy = `${text} ${detail}`;
     return [
       ...(isShared ? [{ kind: "box", x, y: rowY, width: 64, height: 68, radius: 12, tone: "good" } as const] : []),
       { kind: "character", as: "disk", x, y: rowY, width: 54, text: copy, tone, mood: isUp(node) ? "glad" : "crashed" },

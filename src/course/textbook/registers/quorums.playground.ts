@@ -13,7 +13,7 @@ import { majorityVotingRegister } from "./majority-voting-register.ts";
 import { regularValidity } from "./properties.ts";
 import { type Answered, type Asked, type QuorumCall, quorumCall } from "./quorum-call.ts";
 import { quorumsPicture, replicasOf } from "./quorums.picture.ts";
-import { answerersOf, copiesView, operationsOf, sizesView } from "./register.views.ts";
+import { answerersOf, copyCell, operationsOf, sizesView } from "./register.views.ts";
 import { quorumsScenario } from "./regular-register.scenario.ts";
 
 const days = ["Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun"];
@@ -62,8 +62,8 @@ const reads: Deed = { kind: "request", at: "Bob" };
 const runOf = (n: number, r: number, w: number): PlaygroundRun => {
   const picture = quorumsPicture(n, r, w, 1);
   const faceOf = (lane: number, snapshot: Snapshot): Cell | null => {
-    const copy = copiesView({ ...snapshot, names: replicasOf(n) }).rows[0]!.cells[picture.processes![lane]!];
-    if (copy !== undefined) return { ...copy, detail: copy.detail?.replace("version ", "v") ?? "" };
+    const node = picture.processes![lane]!;
+    if (node < n) return { detail: "", ...copyCell(node, snapshot, "v") };
     const last = valuesOf(snapshot, lane === 0 ? "write" : "read").at(-1);
     if (last === undefined || last.returnedAt !== undefined) return null;
     return { text: "waits", detail: `${new Set(answerersOf(last)).size} of ${lane === 0 ? w : r}`, tone: "amber" };

@@ -111,25 +111,23 @@ export const intervalsView = (
   })),
 });
 
+/** The value at a replica, with its version after `prefix`. */
+export const copyCell = (node: number, { state, events }: Snapshot, prefix: "version " | "v"): Cell => {
+  const stored = state<{ readonly stored: Versioned<string> } | undefined>(node, "")?.stored;
+  if (stored?.value == null) return { text: "–" };
+  return {
+    text: stored.value,
+    detail: `${prefix}${stored.timestamp.counter}`,
+    tone: toneOfValue(stored.value, events),
+  };
+};
+
 /** The value and version at each replica. */
-export const copiesView = ({ names, state, events }: Snapshot): TableView => ({
+export const copiesView = (snapshot: Snapshot): TableView => ({
   kind: "table",
   title: "The copies",
-  columns: names,
-  rows: [
-    {
-      name: "stores",
-      cells: names.map((_, node) => {
-        const stored = state<{ readonly stored: Versioned<string> } | undefined>(node, "")?.stored;
-        if (stored?.value == null) return { text: "–" };
-        return {
-          text: stored.value,
-          detail: `version ${stored.timestamp.counter}`,
-          tone: toneOfValue(stored.value, events),
-        };
-      }),
-    },
-  ],
+  columns: snapshot.names,
+  rows: [{ name: "stores", cells: snapshot.names.map((_, node) => copyCell(node, snapshot, "version ")) }],
 });
 
 /**

@@ -35,10 +35,10 @@ const chatOf = ({ node, data }: TraceEvent): Pick<Relayed<Body>, "origin" | "mes
 const textOf = (message: Body): string =>
   typeof message === "string" ? message : "body" in message ? message.body : message.message;
 
-const arrowTextOf = (message: Body): string => {
+const arrowTextOf = (message: Body, isShort: boolean): string => {
   if (typeof message === "string") return message;
   return "past" in message
-    ? `${message.body} needs [${message.past.join(",")}]`
+    ? `${message.body}${isShort ? "" : " needs"} [${message.past.join(",")}]`
     : `#${message.sequence + 1} ${message.message}`;
 };
 
@@ -58,17 +58,27 @@ const eventLabel = (
   return { text: `deliver ${first}`, tone, ...(released.length > 0 && { detail: `then ${released.join(", ")}` }) };
 };
 
+export const chatMessage =
+  ({
+    drawsRelays,
+    isShort,
+  }: {
+    readonly drawsRelays: boolean;
+    readonly isShort: boolean;
+  }): NonNullable<Picture["message"]> =>
+  (send, before) => {
+    const { origin, message } = chatOf(send);
+    const label = { text: arrowTextOf(message, isShort), tone: messageTone(before, textOf(message)) };
+    if (origin === send.node) return label;
+    return drawsRelays && send.peer !== origin ? { ...label, text: `relay ${label.text}` } : null;
+  };
+
 const chatPicture = (legend: string, drawsRelays: boolean): Picture => ({
   lanes: people,
   place: () => ({ as: "phone" }),
   main: "state",
   legend: `${legend} A sender delivers its own message too.${drawsRelays ? "" : " Relayed copies are not drawn."}`,
-  message: (send, before) => {
-    const { origin, message } = chatOf(send);
-    const label = { text: arrowTextOf(message), tone: messageTone(before, textOf(message)) };
-    if (origin === send.node) return label;
-    return drawsRelays && send.peer !== origin ? { ...label, text: `relay ${label.text}` } : null;
-  },
+  message: chatMessage({ drawsRelays, isShort: false }),
   event: eventLabel,
   views: () => [],
 });

@@ -12,7 +12,14 @@ import { people } from "../../clocks/logical/stamped-events.setup.ts";
 import { processes } from "../broadcasting.setup.ts";
 import { type Broadcast, bestEffortBroadcast } from "../index.ts";
 import { causalOrder, fifoOrder } from "../properties.ts";
-import { causalPicture, causesFirst, fifoPicture, senderOrder, unorderedPicture } from "./causal.picture.ts";
+import {
+  causalPicture,
+  causesFirst,
+  chatMessage,
+  fifoPicture,
+  senderOrder,
+  unorderedPicture,
+} from "./causal.picture.ts";
 import { fifoScenario } from "./fifo.scenario.ts";
 import { fifoBroadcast } from "./fifo-broadcast.ts";
 import { messageTone } from "./hold-back.views.ts";
@@ -50,10 +57,7 @@ const runOf = (order: string): PlaygroundRun => ({
     ...({ causal: causalPicture, FIFO: fifoPicture }[order] ?? unorderedPicture),
     legend: `B2 is Bob's second message. A sender delivers its own message at once.${order === "causal" ? " A vector says how many messages of [Alice, Bob, Carol] must be delivered first." : ""}`,
     // Many messages can be on their way at once, and a phone has room only for short labels.
-    message: (send, before) => {
-      const label = causalPicture.message!(send, before);
-      return label && { ...label, text: label.text.replace(" needs", "") };
-    },
+    message: chatMessage({ drawsRelays: false, isShort: true }),
   },
   properties: [senderOrder, causesFirst],
   requests: people.map((at, node) => ({

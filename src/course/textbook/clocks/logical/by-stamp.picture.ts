@@ -2,7 +2,7 @@
 import { type Mark, type Sketch, sketchWidth } from "../../../../tools/lesson-engine/index.ts";
 import { hueOf, type Snapshot } from "../../../../tools/simulator/index.ts";
 import { computationOf, namesOf } from "./causal-paths.setup.ts";
-import { stampedOf } from "./stamped-events.setup.ts";
+import { type Stamped, stampedOf } from "./stamped-events.setup.ts";
 
 /** How stamps are laid out along an axis. */
 export interface StampAxis<Stamp> {
@@ -13,8 +13,8 @@ export interface StampAxis<Stamp> {
   readonly to: number;
   numberOf(stamp: Stamp): number;
   tickText(number: number): string;
-  /** Shortens the label of an event so that it fits into a dot. Default: its name, such as B2. */
-  shorten?(label: string): string;
+  /** A label for an event that fits into a dot. Default: its name, such as B2. */
+  shorten?(event: Stamped<Stamp>): string;
 }
 
 const left = 58;
@@ -45,7 +45,7 @@ export const byStampSketch = <Stamp>(axis: StampAxis<Stamp>, { events }: Snapsho
   const all = computationOf(events);
   const stamped = stampedOf<Stamp>(events);
   const shown = all.slice(-eventsMax);
-  const names = namesOf(all).map((name, at) => axis.shorten?.(stamped[at]!.text) ?? name);
+  const names = namesOf(all).map((name, at) => axis.shorten?.(stamped[at]!) ?? name);
   const numbers = stamped.map(({ stamp }) => axis.numberOf(stamp));
   const range = shown.map(({ number }) => numbers[number]!);
   const from = Math.floor(Math.min(...range, all.length > eventsMax ? Number.POSITIVE_INFINITY : axis.from));

@@ -23,7 +23,8 @@ const axis: StampAxis<LamportStamp> = {
   to: 5,
   numberOf: ({ time }) => time,
   tickText: String,
-  shorten: (label) => label.replace(/^(send|receive) /, "").replace("work ", "w"),
+  // The text of a local event is the argument of its request, such as "work 2".
+  shorten: ({ message, text }) => message ?? text.replace("work ", "w"),
 };
 
 export const lamportPicture: Picture = withSketch(

@@ -5,6 +5,8 @@ export interface Stamped<Stamp> {
   readonly id: EventId;
   readonly node: NodeId;
   readonly text: string;
+  /** For a send or a receipt. */
+  readonly message?: string;
   readonly stamp: Stamp;
   /** For a receipt, the stamp in the message. */
   readonly carried?: Stamp;
@@ -20,8 +22,8 @@ export const stampedOf = <Stamp>(events: readonly TraceEvent[]): readonly Stampe
     }
     const [, message, stamp, carried] = data as [NodeId, string, Stamp, Stamp];
     return name === "sent"
-      ? [{ id, node, text: `send ${message}`, stamp }]
-      : [{ id, node, text: `receive ${message}`, stamp, carried }];
+      ? [{ id, node, text: `send ${message}`, message, stamp }]
+      : [{ id, node, text: `receive ${message}`, message, stamp, carried }];
   });
 
 /** The people of the lessons' stories, by process. */

@@ -1,7 +1,7 @@
 import type { TraceEvent } from "../../../../model/index.ts";
 import { type EventLabel, type MessageLabel, type Picture, withSketch } from "../../../../tools/lesson-engine/index.ts";
 import type { Cell, Snapshot } from "../../../../tools/simulator/index.ts";
-import { ballotsOf, chosenValues, paxosMessage, paxosPicture } from "./paxos.picture.ts";
+import { ballotsOf, chosenValues, type PaxosMessage, paxosMessage, paxosPicture } from "./paxos.picture.ts";
 import { paxosRole } from "./ring.playground.ts";
 import { acceptorIds } from "./separate-roles.setup.ts";
 import { treeSketch } from "./state-tree.picture.ts";
@@ -12,14 +12,18 @@ const proposerLane = (node: number): number => (node === 0 ? 0 : 2);
 
 const processes = [0, acceptor, 4];
 
-/** The two requests of the duel about which the proof argues. */
-const proofNames: { readonly [label: string]: string } = { "accept(3, cat)": "m", "prepare(4)": "m′" };
-const nameOf = (label: string): string => (label in proofNames ? `${proofNames[label]}: ${label}` : label);
+/** The label of a message. The two requests of the duel about which the proof argues also get their names. */
+const nameOf = (event: TraceEvent): string => {
+  const { text } = paxosMessage(event);
+  const m = event.data as PaxosMessage;
+  if (m.kind === "accept" && m.vote.ballot === 3 && m.vote.value === "cat") return `m: ${text}`;
+  return m.kind === "prepare" && m.ballot === 4 ? `m′: ${text}` : text;
+};
 
 const messageLabel = (send: TraceEvent): MessageLabel | null => {
   const { node = 0, peer = 0 } = send;
   const label = paxosMessage(send);
-  if (peer === acceptor) return { ...label, text: nameOf(label.text), from: proposerLane(node), to: 1 };
+  if (peer === acceptor) return { ...label, text: nameOf(send), from: proposerLane(node), to: 1 };
   return node === acceptor ? { ...label, from: 1, to: proposerLane(peer) } : null;
 };
 
@@ -48,11 +52,14 @@ const lanesPicture: Picture = {
 export const flpPicture = (earlier: string): Picture =>
   withSketch({ ...lanesPicture, main: "state" }, (snapshot) => treeSketch(snapshot, { rootX: 170, earlier }));
 
+const isEmptyPromise = (m: PaxosMessage, ballot: number): boolean =>
+  m.kind === "promise" && m.ballot === ballot && m.accepted === null;
+
 /** The proof lasts from the start of ballot 4 until B, the last process, receives a promise for that ballot. */
 const isProving = (snapshot: Snapshot): boolean =>
   ballotsOf(snapshot).length > 3 &&
   !snapshot.events.some(
-    (one) => one.kind === "deliver" && one.node === processes.at(-1) && paxosMessage(one).text === "promise(4)",
+    (one) => one.kind === "deliver" && one.node === processes.at(-1) && isEmptyPromise(one.data as PaxosMessage, 4),
   );
 
 export const duelPicture: Picture = withSketch({ ...lanesPicture, main: "state" }, (snapshot) =>

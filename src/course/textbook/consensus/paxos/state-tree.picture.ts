@@ -2,6 +2,7 @@
  * The tree of states in the lesson on FLP. A path is a string of "A" and "B": whose request reaches the acceptors next.
  * The colours of a state come from running Paxos on from there.
  */
+import type { TraceEvent } from "../../../../model/index.ts";
 import { allArrive, calls, fires, type Mark, type Sketch, together } from "../../../../tools/lesson-engine/index.ts";
 import { makeMoves, type Progress, startOf } from "../../../../tools/lesson-engine/make-moves.ts";
 import { type AnyScenario, prepare, type Snapshot } from "../../../../tools/simulator/index.ts";
@@ -52,19 +53,26 @@ export interface TreeOptions {
   /** The path of an earlier run. */
   readonly earlier?: string;
   /** The state from which the proof argues, with its names for two requests. */
-  readonly proof?: { readonly path: string; isShown(snapshot: Snapshot): boolean; nameOf(label: string): string };
+  readonly proof?: { readonly path: string; isShown(snapshot: Snapshot): boolean; nameOf(request: TraceEvent): string };
 }
 
 const stepX = 50;
 const stepY = 41;
 const levelsMax = 5;
 
-const stateMarks = (outcomes: readonly string[], x: number, y: number): readonly Mark[] =>
-  outcomes.map((text, at) => {
+/** A value that a state can decide. A guess has no value if the student must work it out. */
+interface ShownOutcome {
+  readonly value?: string;
+  readonly isGuess: boolean;
+}
+
+const stateMarks = (outcomes: readonly ShownOutcome[], x: number, y: number): readonly Mark[] =>
+  outcomes.map(({ value, isGuess }, at) => {
+    const text = `${value ?? ""}${isGuess ? "?" : ""}`;
     const width = 56 / outcomes.length;
     const box = { kind: "box", x: x + width * (at - (outcomes.length - 1) / 2), y, width, height: 19, text } as const;
-    const tone = text.startsWith("cat") ? "blue" : "amber";
-    if (text.endsWith("?")) return { ...box, isDashed: true, tone: text === "?" ? "plain" : tone };
+    const tone = value === "cat" ? "blue" : "amber";
+    if (isGuess) return { ...box, isDashed: true, tone: value === undefined ? "plain" : tone };
     return {
       ...box,
       radius: 4,
@@ -88,7 +96,7 @@ const contradictionMarks = (fromX: number, y: number): readonly Mark[] => {
       ],
     },
     { ...label, x: (fromX + x) / 2, y: y - 9, text: "others alone" },
-    ...stateMarks(["cat?"], x, y),
+    ...stateMarks([{ value: "cat", isGuess: true }], x, y),
     {
       ...line,
       points: [
@@ -97,7 +105,7 @@ const contradictionMarks = (fromX: number, y: number): readonly Mark[] => {
       ],
     },
     { ...label, x: x - 5, y: endY - 20, text: "m′, then m", anchor: "end" },
-    ...stateMarks(["dog?"], x, endY),
+    ...stateMarks([{ value: "dog", isGuess: true }], x, endY),
   ];
 };
 
@@ -119,8 +127,9 @@ export const treeSketch = (snapshot: Snapshot, { rootX, earlier = "", proof }: T
     const parent = path.slice(0, -1);
     const side = path.endsWith("A") ? -1 : 1;
     const isTaken = now.startsWith(path);
-    const { text, tone } = paxosMessage(requestsOf(runOf(path).run.snapshot).at(-1)!);
-    const label = isProving && parent.startsWith(proof.path) ? proof.nameOf(text) : text;
+    const request = requestsOf(runOf(path).run.snapshot).at(-1)!;
+    const { text, tone } = paxosMessage(request);
+    const label = isProving && parent.startsWith(proof.path) ? proof.nameOf(request) : text;
     return [
       {
         kind: "line",
@@ -143,12 +152,12 @@ export const treeSketch = (snapshot: Snapshot, { rootX, earlier = "", proof }: T
     ];
   });
   // The next states stay hidden, because the student must work them out.
-  const shownAt = (path: string): readonly string[] =>
+  const shownAt = (path: string): readonly ShownOutcome[] =>
     supposed.includes(path) && path !== now
-      ? ["dog?"]
+      ? [{ value: "dog", isGuess: true }]
       : path.slice(0, -1) === now && path !== now && !isProving
-        ? ["?"]
-        : outcomesOf(path);
+        ? [{ isGuess: true }]
+        : outcomesOf(path).map((value) => ({ value, isGuess: false }));
   return {
     title: "The states, and what each can still decide",
     words: `This state can decide ${outcomesOf(now).join(" or ")}.`,
