@@ -1,6 +1,7 @@
 import type { Buffer } from "node:buffer";
 import { abridged } from "../../model/text/lists.ts";
 import { counted } from "../../model/text/numbers.ts";
+import { storyMarks } from "../../tools/trace/view/story-facts.ts";
 import type { Dialogue, Statement, Utterance, Words } from "../network/dialogue.ts";
 import { shortened } from "../shortened.ts";
 import { type PostgresMessage, postgresReader, stringsIn, valuesIn } from "./postgres-messages.ts";
@@ -26,13 +27,14 @@ const resultsMax = 4;
 /** Drivers ask for the array types when they connect. */
 const isHandshake = (sql: string): boolean => /^select .*\btyparray from (?:pg_catalog\.)?pg_type\b/i.test(sql);
 
-const errorText = (body: Buffer): string => {
-  const field = (letter: string): string | undefined =>
-    stringsIn(body)
-      .find((text) => text[0] === letter)
-      ?.slice(1);
-  return `${field("V")} ${field("C")}: ${field("M")}`;
-};
+const fieldIn = (body: Buffer, letter: string): string | undefined =>
+  stringsIn(body)
+    .find((text) => text[0] === letter)
+    ?.slice(1);
+
+const severityOf = (body: Buffer): string | undefined => fieldIn(body, "V");
+
+const errorText = (body: Buffer): string => `${severityOf(body)} ${fieldIn(body, "C")}: ${fieldIn(body, "M")}`;
 
 const columnsIn = (body: Buffer): readonly string[] => {
   let at = 2;
@@ -129,8 +131,8 @@ export class PostgresDialogue implements Dialogue {
       const values = valuesIn(body, 0).map((value, at) => `${query?.columns?.[at] ?? at + 1}=${storedText(value)}`);
       this.#rows.push(abridged(values, valuesMax));
     }
-    if (type === "N" && errorText(body).startsWith("WARNING")) this.#results.push(errorText(body));
-    if (type === "E") return this.#fail(errorText(body));
+    if (type === "N" && severityOf(body) === "WARNING") this.#results.push(errorText(body));
+    if (type === "E") return this.#fail(body);
     if (/^[CIs]$/.test(type)) this.#results.push(this.#resultText(stringsIn(body, 1)[0]!, query?.sql ?? ""));
     if (type === "Z") this.#isInTransaction = String(body) !== "I";
     return type === "Z" || (/^[CIs]$/.test(type) && request?.kind === "execute") ? this.#finish(type === "Z") : [];
@@ -144,10 +146,10 @@ export class PostgresDialogue implements Dialogue {
     this.#rowCount = 0;
     if (count === 1 && rows[0] !== "") return rows[0]!;
     if (count > 0 && rows[0] !== "")
-      return `${counted(count, "row")}: (${rows.join("), (")})${count > rowsMax ? ", …" : ""}`;
+      return `${counted(count, storyMarks.row)}: (${rows.join("), (")})${count > rowsMax ? ", …" : ""}`;
     const [changed] = /\d+$/.exec(tag) ?? [];
-    if (changed !== undefined) return counted(Number(changed), "row");
-    return tag === "ROLLBACK" && !/^(?:rollback|abort)/i.test(sql) ? "ROLLBACK" : "ok";
+    if (changed !== undefined) return counted(Number(changed), storyMarks.row);
+    return tag === "ROLLBACK" && !/^(?:rollback|abort)/i.test(sql) ? "ROLLBACK" : storyMarks.ok;
   }
 
   /** Ends the first request, or with `isReady` all up to the end of their batch. After an error, the rest is skipped. */
@@ -155,13 +157,16 @@ export class PostgresDialogue implements Dialogue {
     const count = isReady ? this.#requests.findIndex(({ kind }) => kind === "sync" || kind === "query") + 1 : 1;
     return this.#requests.splice(0, count).flatMap((request) => {
       if (!("statement" in request)) return [];
-      const results = this.#results.splice(0).filter((text, at, all) => text !== "ok" || all.indexOf(text) === at);
+      const results = this.#results
+        .splice(0)
+        .filter((text, at, all) => text !== storyMarks.ok || all.indexOf(text) === at);
       const text = results.length === 0 ? "skipped" : results.slice(-resultsMax).join("; ");
       return request.statement ? { text, statement: request.statement } : [];
     });
   }
 
-  #fail(error: string): readonly Words[] {
+  #fail(body: Buffer): readonly Words[] {
+    const error = errorText(body);
     this.#rows = [];
     this.#rowCount = 0;
     const isParsing = this.#requests[0]?.kind === "describe";
@@ -170,6 +175,6 @@ export class PostgresDialogue implements Dialogue {
     if (request === undefined || request.kind === "sync")
       return [{ text: `${this.#name} ${isParsing ? `${this.#lastSql} → ` : ""}${error}` }];
     this.#results.push(error);
-    return request.kind === "execute" || !error.startsWith("ERROR") ? this.#finish(false) : [];
+    return request.kind === "execute" || severityOf(body) !== "ERROR" ? this.#finish(false) : [];
   }
 }

@@ -2,9 +2,9 @@ import { Buffer } from "node:buffer";
 import type { EventId, NodeId } from "../../model/index.ts";
 import { counted } from "../../model/text/numbers.ts";
 import type { BoxEngine } from "../../tools/simulator/engine/black-box.ts";
-import type { Piece, StoryFacts } from "../../tools/trace/view/story-facts.ts";
+import { type Piece, type StoryFacts, storyMarks } from "../../tools/trace/view/story-facts.ts";
 import { shortened } from "../shortened.ts";
-import { dataText, frameIn, splitText } from "./data-text.ts";
+import { dataText, frameIn, splitsCharacter, splitText } from "./data-text.ts";
 import type { Dialogue, Statement, Utterance } from "./dialogue.ts";
 import { greeting } from "./greeting.ts";
 import { HttpMessage, isInterim, requestLine, statusLine } from "./http-message.ts";
@@ -29,6 +29,8 @@ interface Said {
 interface Message {
   readonly reader: HttpMessage;
   readonly facts: StoryFacts & { readonly head: string; readonly request: string };
+  /** For a response. */
+  readonly status?: string;
   /** The send of its first piece. */
   first?: EventId;
 }
@@ -43,10 +45,14 @@ const bodyText = (body: string): string =>
 const headersText = ({ headers }: HttpMessage): string =>
   shownHeaders.map((name) => (headers.has(name) ? ` [${name}: ${shortened(headers.get(name)!, 20)}]` : "")).join("");
 
-const pieceText = ({ reader, facts }: Message, { first, isLast, body }: Piece): string => {
-  if (first === undefined) return `${facts.head}${headersText(reader)} ${body}`.trimEnd();
-  return `${isLast ? "end" : "more"} of ${facts.request} ${body}`.trimEnd();
-};
+/** The text of a piece that is not the first of its message. */
+export const laterPieceText = (request: string, { isLast, body }: Piece): string =>
+  `${isLast ? "end" : "more"} of ${request} ${body}`.trimEnd();
+
+const pieceText = ({ reader, facts }: Message, piece: Piece): string =>
+  piece.first === undefined
+    ? `${facts.head}${headersText(reader)} ${piece.body}`.trimEnd()
+    : laterPieceText(facts.request, piece);
 
 /**
  * Tells the story of one connection: a message for each write, with HTTP for each piece of a request or a response,
@@ -94,7 +100,11 @@ export class Conversation {
     const facts = { request, head: request };
     if (side === 0)
       this.#statements.set(statement, this.#say(side, end - start, text + details, { ...facts, statement: text }));
-    else this.#say(side, end - start, `${request} → ${text}`, { ...facts, resultOf: this.#statements.get(statement)! });
+    else
+      this.#say(side, end - start, request + storyMarks.result + text, {
+        ...facts,
+        resultOf: this.#statements.get(statement)!,
+      });
   }
 
   #readText(side: Side, bytes: Uint8Array, end: number): void {
@@ -135,8 +145,7 @@ export class Conversation {
     const [next] = inFlight;
     const at = next === undefined ? 0 : count - (next.end - next.payload.length);
     if (next === undefined || at <= 0) return;
-    const split = splitText(next.payload, at);
-    if (next.split === undefined || split.includes("character]")) next.split = split;
+    if (next.split === undefined || splitsCharacter(next.payload, at)) next.split = splitText(next.payload, at);
   }
 
   /** What `side` wrote will never arrive. Returns whether the story had any of it. */
@@ -192,7 +201,13 @@ export class Conversation {
   }
 
   #sayPlainly(side: Side, length: number, text: string | undefined, payload = ""): void {
-    this.#say(side, length, text ?? `${length} bytes`, text === undefined ? { isBinary: true } : {}, payload);
+    this.#say(
+      side,
+      length,
+      text ?? `${length}${storyMarks.bytes}`,
+      text === undefined ? { isBinary: true } : {},
+      payload,
+    );
   }
 
   #sayPiece(side: Side, message: Message, body: string, length: number, isLast: boolean, payload = ""): void {
@@ -210,13 +225,13 @@ export class Conversation {
       this.#sayPlainly(side, data.length, dataText(data), data);
       return "";
     }
-    const { reader, facts } = message;
+    const { reader, status } = message;
     const { body, rest } = reader.read(data);
     const length = data.length - rest.length;
     // Node's parser hides a split in the headers.
     const payload = body === "" ? "" : data.slice(Math.max(0, data.lastIndexOf(body, length - body.length)), length);
     this.#sayPiece(side, message, body, length, reader.hasEnded, payload);
-    const isUpgrade = facts.head.endsWith("→ 101") && /websocket/i.test(reader.headers.get("upgrade") ?? "");
+    const isUpgrade = status === "101" && /websocket/i.test(reader.headers.get("upgrade") ?? "");
     if (reader.hasEnded && isUpgrade) this.#frames = ["", ""];
     return rest;
   }
@@ -235,7 +250,7 @@ export class Conversation {
     const request = (isInterim(status) ? this.#requests[0] : this.#requests.shift()) ?? "HTTP";
     const hasNoBody = /^(1..|204|304) |^... HEAD |^2.. CONNECT /.test(`${status} ${request}`);
     const reader = new HttpMessage(hasNoBody ? "none" : "until close");
-    return { reader, facts: { request, head: `${request} → ${status}`, isResponse: true } };
+    return { reader, status, facts: { request, head: request + storyMarks.result + status, isResponse: true } };
   }
 
   /** Tells the frame that ends first in `data`, and returns the rest. */
@@ -246,7 +261,7 @@ export class Conversation {
     if (frame === undefined) return "";
     this.#written[side] -= begun.length;
     this.#sayPlainly(side, frame.length, frame.text);
-    if (frame.text?.startsWith("close") === true) this.#hasEnded = true;
+    if (frame.isClose) this.#hasEnded = true;
     return data.slice(frame.length - begun.length);
   }
 }

@@ -19,9 +19,12 @@ export const dataText = (data: string, lengthMax?: number): string | undefined =
     : JSON.stringify(shortened(text, lengthMax));
 };
 
+export const splitsCharacter = (data: string, at: number): boolean =>
+  /[\x80-\xbf]/.test(data[at]!) && dataText(data) !== undefined;
+
 /** Where a segment has ended, since a program may mistake the bytes so far for a whole message. */
 export const splitText = (data: string, at: number): string => {
-  if (/[\x80-\xbf]/.test(data[at]!) && dataText(data) !== undefined) return "[split inside a character]";
+  if (splitsCharacter(data, at)) return "[split inside a character]";
   const before = dataText(data.slice(Math.max(0, at - 12), at).replace(/^[[{]/, ""));
   return `[split after ${before ?? `byte ${at}`}]`;
 };
@@ -36,8 +39,15 @@ const payloadSizeIn = (head: Buffer): { readonly size: number; readonly maskAt: 
   return { size: Number(head.readBigUInt64BE(2)), maskAt: 10 };
 };
 
-/** The first WebSocket frame of `data`, if it is whole. It has no text if it is binary or compressed. */
-export const frameIn = (data: string): { readonly text: string | undefined; readonly length: number } | undefined => {
+interface Frame {
+  /** Undefined if it is binary or compressed. */
+  readonly text: string | undefined;
+  readonly length: number;
+  readonly isClose: boolean;
+}
+
+/** The first WebSocket frame of `data`, if it is whole. */
+export const frameIn = (data: string): Frame | undefined => {
   const head = Buffer.from(data.slice(0, headBytes).padEnd(14, "\0"), "latin1");
   const first = head[0]!;
   const second = head[1]!;
@@ -47,7 +57,8 @@ export const frameIn = (data: string): { readonly text: string | undefined; read
   const masked = head.subarray(start, start + size);
   const payload = Buffer.from(masked.map((byte, at) => (start > maskAt ? byte ^ head[maskAt + (at % 4)]! : byte)));
   const opcode = first & 0x7f;
-  const code = opcode === 8 && size >= 2 ? ` ${payload.readUInt16BE(0)}` : "";
+  const isClose = opcode === 8;
+  const code = isClose && size >= 2 ? ` ${payload.readUInt16BE(0)}` : "";
   const control = opcode in controlFrames ? controlFrames[opcode] + code : undefined;
-  return { text: opcode <= 1 ? dataText(payload.toString("latin1")) : control, length: start + size };
+  return { text: opcode <= 1 ? dataText(payload.toString("latin1")) : control, length: start + size, isClose };
 };

@@ -1,6 +1,8 @@
 // A program may write one HTTP message in any number of pieces. The story keeps those apart that make a difference.
+
 import type { EventId, NodeId, TraceEvent } from "../../model/index.ts";
 import { storyFactsOf } from "../../tools/trace/view/story-facts.ts";
+import { laterPieceText } from "../network/conversation.ts";
 
 /** Pieces that arrive together, by the delivery of the first one. */
 interface Arrival {
@@ -14,10 +16,11 @@ const togetherMsMax = 10;
 const bodiesShownMax = 3;
 
 const nameOf = ({ delivery, bodies, isLast }: Arrival, isLatest: boolean): string => {
-  const { name = "" } = delivery;
+  const { piece, request } = storyFactsOf(delivery);
+  const name = piece!.first === undefined ? delivery.name : laterPieceText(request!, { ...piece!, isLast });
   const shown = bodies.slice(0, bodiesShownMax - 1);
   const more = bodies.length > shown.length ? [`and ${bodies.length - shown.length} more`] : [];
-  const text = [isLast ? name.replace(/^more/, "end") : name, ...shown, ...more].join(" ");
+  const text = [name, ...shown, ...more].join(" ");
   return isLatest && !isLast ? `unfinished: ${text}` : text;
 };
 

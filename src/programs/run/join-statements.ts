@@ -1,6 +1,6 @@
 // The story shows a statement and its result in one row, unless the result is late or lost.
 import type { EventId, TraceEvent } from "../../model/index.ts";
-import { storyFactsOf } from "../../tools/trace/view/story-facts.ts";
+import { storyFactsOf, storyMarks } from "../../tools/trace/view/story-facts.ts";
 
 /** A reply within this time is told together with its request. */
 export const promptMsMax = 100;
@@ -9,7 +9,7 @@ export const promptMsMax = 100;
 const slowMsMin = 0.2;
 
 /** The start of a transaction that has no effect before its first statement. */
-const begin = /^(#\d+ )((?:begin|start transaction)\b[^;]*);? → ok$/i;
+const begin = new RegExp(`^(#\\d+ )((?:begin|start transaction)\\b[^;]*);?${storyMarks.result}${storyMarks.ok}$`, "i");
 
 /** Forgets the deliveries whose connection a fault may hit. */
 const forgetHit = <Key>(deliveries: Map<Key, TraceEvent>, { kind, node }: TraceEvent): void => {
@@ -48,7 +48,7 @@ const withResults = (events: readonly TraceEvent[]): readonly TraceEvent[] => {
       latestResultMs = at;
     }
     if (kind !== "deliver") continue;
-    const late = overlapsMs.has(cause) ? ` (after ${overlapsMs.get(cause)!.toFixed(1)} ms)` : "";
+    const late = overlapsMs.has(cause) ? `${storyMarks.overlap}${overlapsMs.get(cause)!.toFixed(1)} ms)` : "";
     const joined = { name: asked.name + name.slice(request.length) + late };
     changes.set(asked.id, joined).set(asked.cause, joined).set(id, null).set(cause, null);
   }

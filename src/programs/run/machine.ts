@@ -3,6 +3,7 @@ import { stripVTControlCharacters } from "node:util";
 import { activity, hashWord, type NodeId } from "../../model/index.ts";
 import type { BoxEngine } from "../../tools/simulator/engine/black-box.ts";
 import type { StoryFacts } from "../../tools/trace/view/story-facts.ts";
+import { storyMarks } from "../../tools/trace/view/story-facts.ts";
 import { FileSystem } from "../disk/file-system.ts";
 import { originals, packageFolderOf } from "../disk/originals.ts";
 import type { Addresses } from "../network/addresses.ts";
@@ -238,7 +239,8 @@ export class Machine implements MachineSite {
     const lines = (this.#line + text).split("\n");
     this.#line = lines.pop()!.slice(-outputLengthMax);
     for (const line of lines)
-      if (line.trim() !== "") this.#engine.record("note", this.node, `> ${stripVTControlCharacters(line)}`);
+      if (line.trim() !== "")
+        this.#engine.record("note", this.node, storyMarks.output + stripVTControlCharacters(line));
   }
 
   remark(text: string, data: StoryFacts = {}): void {

@@ -1,5 +1,5 @@
 import { promptReplyPath, storyPath, type Trace, type TraceEvent } from "../../model/index.ts";
-import { storyFactsOf } from "../../tools/trace/view/story-facts.ts";
+import { storyFactsOf, storyMarks } from "../../tools/trace/view/story-facts.ts";
 import { joinPieces } from "./join-pieces.ts";
 import { joinStatements, promptMsMax } from "./join-statements.ts";
 import { logLineText } from "./log-line.ts";
@@ -21,8 +21,8 @@ const withoutLastCloses = (events: readonly TraceEvent[]): readonly TraceEvent[]
 };
 
 const withLogMessage = (event: TraceEvent): TraceEvent =>
-  event.kind === "note" && event.name?.startsWith("> {")
-    ? { ...event, name: `> ${logLineText(event.name.slice(2))}` }
+  event.kind === "note" && event.name?.startsWith(`${storyMarks.output}{`)
+    ? { ...event, name: storyMarks.output + logLineText(event.name.slice(storyMarks.output.length)) }
     : event;
 
 /** Marks each HTTP response that directly follows its request, with at most the server's own remarks between them. */

@@ -5,7 +5,7 @@ import { traceKinds } from "../trace/index.ts";
 import { type DiagramOptions, drawAnnotated } from "../trace/text/diagram.ts";
 import { oneLine, pauseEndMs } from "../trace/view/event-text.ts";
 import { repetitionsIn, rowsThatFit, tallyOf } from "../trace/view/fold-rows.ts";
-import { storyFactsOf } from "../trace/view/story-facts.ts";
+import { storyFactsOf, storyMarks } from "../trace/view/story-facts.ts";
 
 /** An event with a row, and what its host says before the next row of the story. */
 interface Row {
@@ -75,14 +75,18 @@ const isFault = (event: TraceEvent): boolean =>
 const withoutConnection = (text: string): string => text.replace(/^#\d+ /, "");
 
 const times = /\d{10,}|\d\d:\d\d:\d\d(?:\.\d+)?/g;
-const changesRows = /\b(?:INSERT|UPDATE|DELETE)\b.* → [1-9]\d* rows?(?: \(|$)/i;
+const changesRows = new RegExp(
+  `\\b(?:INSERT|UPDATE|DELETE)\\b.*${storyMarks.result}[1-9]\\d* ${storyMarks.row}s?$`,
+  "i",
+);
 
 /** A poll is routine only while its result stays the same, and a write only while its parameters do. Both may hold the time. */
 const sortOfStatement = (statement: string, name: string): string => {
-  const told = changesRows.test(name) ? name : statement + (/ → .*/.exec(name.slice(statement.length))?.[0] ?? "");
-  return withoutConnection(told)
-    .replace(times, "")
-    .replace(/ \(after .*/, "");
+  const overlapAt = name.indexOf(storyMarks.overlap, statement.length);
+  const whole = overlapAt < 0 ? name : name.slice(0, overlapAt);
+  const resultAt = whole.indexOf(storyMarks.result, statement.length);
+  const result = resultAt < 0 ? "" : whole.slice(resultAt);
+  return withoutConnection(changesRows.test(whole) ? whole : statement + result).replace(times, "");
 };
 
 const sortOf = (event: TraceEvent): string => {

@@ -1,5 +1,6 @@
 import { type EventId, storyPath, type TraceEvent } from "../../../model/index.ts";
 import { comparedText, eventText, forgedText, isSameMessage, nameIn } from "../view/event-text.ts";
+import { storyMarks } from "../view/story-facts.ts";
 import { isForgery, type TraceView } from "../view/trace-view.ts";
 
 /** One arrow of the diagram. A message that is delivered twice has two. */
@@ -20,8 +21,10 @@ const routineNames = /^(?:heartbeat|keep-?alive|acknowledge\b)/i;
 const isUpkeep = ({ data }: TraceEvent): boolean =>
   typeof data === "object" && data !== null && "session" in data && "life" in data && !("message" in data);
 
+const binaryLength = new RegExp(`\\d${storyMarks.bytes}$`);
+
 /** The binary data of programs tells a reader nothing. Trace files of 0.4.0 have no `isBinary`, so this reads the text. */
-const isOpaque = ({ path, name = "" }: TraceEvent): boolean => path === storyPath && /\d bytes$/.test(name);
+const isOpaque = ({ path, name = "" }: TraceEvent): boolean => path === storyPath && binaryLength.test(name);
 
 const endsBySend = ({ events }: TraceView): ReadonlyMap<EventId, readonly TraceEvent[]> => {
   const ends = new Map<EventId, TraceEvent[]>();

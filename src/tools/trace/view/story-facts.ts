@@ -35,5 +35,21 @@ export interface StoryFacts {
   readonly stack?: readonly string[];
 }
 
+/** Parts of the names of a story's events. Trace files have no field for them, so writers and readers share them. */
+export const storyMarks = {
+  /** Before a line that a program has printed. */
+  output: "> ",
+  /** Between a request or a statement and its result. */
+  result: " → ",
+  /** The result of a statement that has no other. */
+  ok: "ok",
+  /** What the result of a statement counts. */
+  row: "row",
+  /** Before the duration of a statement that overlapped with another one. */
+  overlap: " (after ",
+  /** After the length of binary data. */
+  bytes: " bytes",
+} as const;
+
 export const storyFactsOf = ({ path, data }: TraceEvent): StoryFacts =>
   (path?.startsWith(storyPath) === true && (data as StoryFacts | undefined)) || {};
