@@ -28,8 +28,11 @@ export const exerciseError = (thrown: unknown, handIn: HandInParts, exercise = "
   return new CliError(exitUnknown, exerciseErrorText(message.endsWith(where) ? message : `${message} ${where}`));
 };
 
-/** Whether the report of a handler that throws or loops names a line of a teacher's code, such as of its client. */
+/**
+ * Whether the report of a handler that throws or loops names a line of a teacher's code, such as of its client. A
+ * verdict has no field for the line, so this looks for a stack trace's `file.ts:12`, whatever words surround it.
+ */
 export const namesExercise = (clause: string, handIn: HandInParts, exercise = ""): boolean =>
   isModulePath(exercise) &&
-  /\.[cm]?[jt]s:\d+(?:\)| \()/.test(clause) &&
-  !placesIn(handIn).some((own) => clause.includes(`(${own}`) || clause.includes(` at ${own}`));
+  /\.[cm]?[jt]s:\d/.test(clause) &&
+  !placesIn(handIn).some((own) => clause.includes(`(${own}`) || ` ${clause}`.includes(` ${own}`));

@@ -3,7 +3,8 @@ import { COMPACT_FORMAT, FORMAT } from "./format.ts";
 import { prototypeOf } from "./realm.ts";
 import { DEPTH_MAX } from "./refusal.ts";
 
-const ELLIPSIS = "…";
+/** Ends a text that is cut short. */
+export const ELLIPSIS = "…";
 const NAME = /^[A-Za-z_$][A-Za-z0-9_$]*$/;
 const NEEDS_NO_ESCAPE = /^[ !#-[\]-~]*$/;
 const LIMIT_MAX = 1_000_000;

@@ -1,5 +1,5 @@
 import type { Message } from "../../model/index.ts";
-import { thrownId } from "../checkers/properties/thrown-id.ts";
+import { exceptionClause, thrownId } from "../checkers/properties/thrown-id.ts";
 import type { OutputRouter } from "../simulator/engine/output-router.ts";
 import type { SimulatedNode } from "../simulator/engine/simulated-node.ts";
 import type { World } from "../simulator/engine/world.ts";
@@ -136,7 +136,7 @@ export class Incarnation {
       case "send":
         return this.#send({ ...effect, kind: "message", from: node.id, due: 0, order: 0, event: 0 }, cause);
       case "thrown":
-        if (node.behaviour === null) recorder.fail(thrownId, `process ${node.name} throws: ${effect.text}`);
+        if (node.behaviour === null) recorder.fail(thrownId, exceptionClause(node.name, effect.text));
     }
   }
 

@@ -22,6 +22,7 @@ const described = (word: string, name: string): string => (name.includes(" ") ? 
 /**
  * Replaces process ids in a message with the names used in the diagram. If the message has no `processNames`
  * placeholder, phrases like "process 2" are replaced instead, provided that all their numbers are ids of this run.
+ * The message is a property's own, and users' properties rely on both forms.
  */
 export const withNames = (clause: string, names: readonly string[]): string => {
   const nameOf = (id: string): string => names[Number(id)] ?? id;

@@ -3,3 +3,12 @@ export const thrownId = "protocol";
 
 /** The `text` of the verdict with that id if a handler does not return. */
 export const everyStepEnds = "Every step ends.";
+
+const throws = " throws: ";
+
+/** The clause of the violation with that id if a handler of `process` throws. */
+export const exceptionClause = (process: string, exception: string): string =>
+  `process ${process}${throws}${exception}`;
+
+/** Whether `exceptionClause` wrote a clause. The exported types and the JSON of a violation have no field for that. */
+export const isExceptionClause = (clause: string): boolean => clause.includes(throws);

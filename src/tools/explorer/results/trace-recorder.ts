@@ -10,6 +10,7 @@ import {
 } from "../../../model/index.ts";
 import type { VolatileImage } from "../../../model/runtime/volatile-image.ts";
 import { type Property, type Prospect, type Report, withNames } from "../../checkers/index.ts";
+import { exceptionClause } from "../../checkers/properties/thrown-id.ts";
 import { type Fault, thrownText } from "../../simulator/index.ts";
 import type { Exploration } from "../exploration.ts";
 import type { PartitionChange } from "../faults/partitions.ts";
@@ -156,7 +157,7 @@ export class TraceRecorder {
     try {
       after = withoutIdleSettle(this.#steps, step.run(event));
     } catch (thrown) {
-      this.violation = { clause: `process ${this.#nameOf(node)} throws: ${thrownText(thrown)}`, events: [id] };
+      this.violation = { clause: exceptionClause(this.#nameOf(node), thrownText(thrown)), events: [id] };
     }
     this.#images[node] = after;
     if (after.life === "up") this.states.push(stepStateOf(id, after));

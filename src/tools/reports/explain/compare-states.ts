@@ -9,6 +9,7 @@ import { keyOf, labelOf, type Variable } from "./process-image.ts";
 import { isTime } from "./rank-changes.ts";
 import type { StateLog } from "./state-log.ts";
 
+/** A property reports only a clause, which may be a user's. A miss costs the comparison, and changes no verdict. */
 const speaksOfDifference = /\b(?:differ|diverge)\w*\b(?! in | by )|\bhas hash\b|\bnot (?:the same|equal)\b/i;
 const differencesMax = 4;
 const valueWidth = 60;

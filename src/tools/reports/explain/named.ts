@@ -1,4 +1,5 @@
 import type { NodeId, TraceHeader } from "../../../model/index.ts";
+import { ELLIPSIS } from "../../../model/plain/describe.ts";
 
 /** What the sentence of a verdict names. */
 export interface Named {
@@ -28,7 +29,7 @@ const valuesMax = 12;
 const valuesIn = (clause: string): readonly NamedValue[] => {
   const found = [...clause.matchAll(/"((?:[^"…\\]|\\.)*)["…]|(?:([A-Za-z]+) )?(?<![\w.])(\d+(?:\.\d+)?)(?!\w)/g)];
   // A string that the sentence has cut short can't be looked up.
-  const whole = found.filter(([text]) => text !== '""' && !text.endsWith("…"));
+  const whole = found.filter(([text]) => text !== '""' && !text.endsWith(ELLIPSIS));
   const values = whole.map(([, string, noun, number]): NamedValue => {
     const text = string ?? number!;
     // Labels may join a number to a letter, as in `t2` for term 2.
@@ -43,7 +44,7 @@ const valuesIn = (clause: string): readonly NamedValue[] => {
   return [...new Map(values.map((value) => [`${value.noun} ${value.text}`, value])).values()].slice(0, valuesMax);
 };
 
-/** Finds the processes and values in a verdict's sentence. It needs no help from the property. */
+/** Finds the processes and values in a verdict's sentence. The property may be a user's, and gives no help. */
 export const namedIn = (clause: string, { nodes }: Pick<TraceHeader, "nodes">): Named => {
   const processes: NodeId[] = [];
   // Events are found by `focusOn`, and neither a hash nor an exception's place in the source is a value of the run.

@@ -3,7 +3,7 @@
 import type { TraceEvent } from "../../../model/index.ts";
 import { counted } from "../../../model/text/numbers.ts";
 import { eventText, LABEL_WIDTH, type TraceView } from "../../trace/index.ts";
-import { truncate } from "../../trace/text/text-line.ts";
+import { omissionIn, truncate } from "../../trace/text/text-line.ts";
 import { shortName, tallyText } from "../../trace/view/condense.ts";
 import { comparedText, oneLine, unabridgedText } from "../../trace/view/event-text.ts";
 import { isLie } from "../../trace/view/lies.ts";
@@ -24,7 +24,7 @@ const twinsText = ({ events, nameOf }: TraceView): readonly string[] =>
 const legendOf = (shown: ReadonlySet<Step>, { header }: TraceView, drawn: string): readonly string[] => {
   if (![...shown].some(({ changes }) => changes.length > 0)) return [];
   const [first] = header.nodes;
-  const [mark, count] = /\(\+(\d+)\)$/m.exec(drawn) ?? [];
+  const [mark, count] = omissionIn(drawn);
   const hasIds = [...shown].some(({ changes }) =>
     changes.some(({ text, source }) => source !== "view" && /\[\d|[+-]= \d/.test(text)),
   );

@@ -1,5 +1,5 @@
 import type { Verdict } from "../../checkers/index.ts";
-import { thrownId } from "../../checkers/properties/thrown-id.ts";
+import { isExceptionClause, thrownId } from "../../checkers/properties/thrown-id.ts";
 import { propertyNames } from "./property-names.ts";
 import { escapeControls } from "./terminal-text.ts";
 
@@ -34,5 +34,5 @@ export const violationTitle = ({
   readonly clause: string;
 }): string => {
   if (property !== thrownId || name !== undefined) return `${propertyTitle({ property, name, text: "" })} is violated`;
-  return clause.includes(" throws: ") ? "A handler threw" : "A handler went wrong";
+  return isExceptionClause(clause) ? "A handler threw" : "A handler went wrong";
 };

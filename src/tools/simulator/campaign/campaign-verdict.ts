@@ -1,7 +1,7 @@
 import type { AnyProperty, Strength, Verdict } from "../../checkers/index.ts";
 import { thrownId } from "../../checkers/properties/thrown-id.ts";
 import { eventLimitText, stormText } from "../engine/liveness.ts";
-import { tooHard } from "../engine/recorder.ts";
+import { isTooHard } from "../engine/recorder.ts";
 import { declaredFaults } from "../faults/declared-faults.ts";
 import { behaviourOf } from "../faults/fault-names.ts";
 import { replayString } from "../replay/replay-string.ts";
@@ -36,7 +36,7 @@ const unknownClause = (
     return enumeration === null
       ? `some runs ${eventLimitText} before they finished`
       : "the search ended before it had tried every run without faults";
-  if (overdue.clause.startsWith(tooHard)) return overdue.clause;
+  if (isTooHard(overdue)) return overdue.clause;
   const runs = overdue.runs === 1 ? "one run" : `${overdue.runs} runs`;
   return `the liveness timeout ended ${runs} too early to tell, but a longer timeout may decide it: ${overdue.clause}`;
 };

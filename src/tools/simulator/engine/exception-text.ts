@@ -34,7 +34,10 @@ export const sourceLineOf = (trace: string): string => {
   return outside === undefined ? "" : `${outside[0].replace(/^.*[\\/]/, "")}:${outside[1]}`;
 };
 
-/** Whether a text from `thrownText` reports the mutation of a sent, written or indicated value. */
+/**
+ * Whether a text from `thrownText` reports the mutation of a sent, written or indicated value. The exported type of a
+ * violation has no field for that.
+ */
 export const isChangeAfterSending = (clause: string): boolean => clause.endsWith(changeAfterSending);
 
 const changeAfterSending = "what was sent, written or indicated must not change; modify a copy instead";

@@ -55,8 +55,13 @@ export interface Owed {
   readonly reachedEventLimit?: true;
 }
 
-/** Prefix of the clause of a property whose check gave up. */
-export const tooHard: string = "too hard to decide: ";
+/** With the field that is not public. It is optional, so every `Owed` is one. */
+interface InternalOwed extends Owed {
+  readonly hasGivenUp?: true;
+}
+
+/** Whether the property's check gave up, so that a longer run would not decide it. */
+export const isTooHard = ({ hasGivenUp }: InternalOwed): boolean => hasGivenUp === true;
 
 /** A property's own code threw. This is a bug in the property, not a violation. */
 export class PropertyError extends Error {
@@ -374,7 +379,9 @@ export class Recorder {
     } catch (thrown) {
       const { cause } = thrown as PropertyError;
       if (!(cause instanceof TooHardError)) throw thrown;
-      this.undecided.push({ property: property.id, clause: `${tooHard}${cause.message}` });
+      const clause = `too hard to decide: ${cause.message}`;
+      const owed: InternalOwed = { property: property.id, clause, hasGivenUp: true };
+      this.undecided.push(owed);
     }
   }
 

@@ -114,6 +114,9 @@ export const packed = (
   return displayWidth(last) <= width ? lines.with(-1, last) : [...lines, more];
 };
 
+/** The first mark with which packed lines count their omitted items, and its count. Empty if a drawing has none. */
+export const omissionIn = (drawn: string): readonly string[] => /\(\+(\d+)\)$/m.exec(drawn) ?? [];
+
 /** The colour roles of terminal output. */
 export type Tint = "plain" | "faint" | "bold" | "loss" | "timer" | "return" | "fault" | "message";
 

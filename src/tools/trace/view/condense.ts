@@ -9,7 +9,7 @@ import { countedAs } from "./counted-events.ts";
 import { kindsDrawn } from "./diagram-kinds.ts";
 import { selectedEvents } from "./diagram-rows.ts";
 import { fieldsOf, unwrapped } from "./envelopes.ts";
-import { comparedText, eventText } from "./event-text.ts";
+import { comparedText, eventText, roleWords } from "./event-text.ts";
 import { longStretchesIn, repetitionsIn, tallyOf } from "./fold-rows.ts";
 import { LABEL_WIDTH } from "./message-text.ts";
 import { type TraceView, viewOf } from "./trace-view.ts";
@@ -51,13 +51,15 @@ const patternOf = (event: TraceEvent, view: TraceView): string => {
 const isNamed = ({ data }: TraceEvent, text: string): boolean =>
   typeof fieldsOf(unwrapped(data))?.["kind"] === "string" || /^[A-Za-z][\w-]*(?:\(|$)|^"[^" ]*"$/.test(text);
 
+const nameWithRole = new RegExp(`^(?:${roleWords.join("|")})?[^ (,]+`);
+
 /** An event's name without its arguments: `heartbeat`, `timeout tick`, `lost heartbeat`. */
 export const shortName = (event: TraceEvent, view: TraceView): string => {
   const { kind } = event;
   const source = view.sendOf(event) ?? event;
   const text = eventText(kind === "drop" ? source : event, view, LABEL_WIDTH);
   const isUnnamed = (source.kind === "send" || kind === "deliver") && !isNamed(source, text);
-  const name = isUnnamed ? "message" : (/^(?:(?:timeout|request|indication) )?[^ (,]+/.exec(text)?.[0] ?? text);
+  const name = isUnnamed ? "message" : (nameWithRole.exec(text)?.[0] ?? text);
   return kind === "drop" ? `lost ${name}` : name;
 };
 

@@ -50,10 +50,12 @@ const callText = (role: string, event: TraceEvent, view: TraceView, limit: numbe
   ).text;
 };
 
+const timerRole = "timeout ";
+
 /** `timeout retry(3)`. The prefix is omitted if the timer itself is named "timeout". */
 const timeoutText = (event: TraceEvent, view: TraceView, limit: number): string => {
   const text = callText("timeout", event, view, limit).replace(/\(\)$/, "");
-  return event.name === "timeout" ? text : `timeout ${text}`;
+  return event.name === "timeout" ? text : timerRole + text;
 };
 
 /** A name, followed by its data if there is any. */
@@ -202,6 +204,9 @@ const textOf = (event: TraceEvent, view: TraceView, limit: number): string => {
 };
 
 const roles: { readonly [Kind in TraceEvent["kind"]]?: string } = { call: "request ", answer: "indication " };
+
+/** The words that `eventText` may put before the name of an event, each with its space. */
+export const roleWords: readonly string[] = [timerRole, ...Object.values(roles)];
 
 /**
  * Describes an event in one printable line, without the name of its node. Each value is truncated to `limit`

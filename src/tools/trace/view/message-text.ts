@@ -4,7 +4,7 @@
  */
 
 import { describe, equal, type NodeId, type TraceHeader } from "../../../model/index.ts";
-import { encodedIn } from "../../../model/plain/describe.ts";
+import { ELLIPSIS, encodedIn } from "../../../model/plain/describe.ts";
 import { type Fields, fieldsOf, isCertificate, payloadFields, shownFields, signerOf, unwrapped } from "./envelopes.ts";
 import { filled } from "./label-template.ts";
 import { idText, numberText, stringText } from "./scalar-text.ts";
@@ -117,16 +117,16 @@ class LabelWriter {
 
   /** Formats a value inside a label. `format` is one of the formats that a template can name. */
   value(value: unknown, format?: string): string {
-    if (this.#depth === DEPTH_MAX) return "…";
+    if (this.#depth === DEPTH_MAX) return ELLIPSIS;
     this.#values++;
-    if (this.#values > VALUES_MAX) return "…";
+    if (this.#values > VALUES_MAX) return ELLIPSIS;
     this.#depth++;
     const text =
       format?.includes("/") && !format.endsWith("[]")
         ? wordFor(value, format)
         : this.#content(unwrapped(value), format);
     this.#depth--;
-    return text.length <= this.#limit ? text : `${text.slice(0, this.#limit - 1).replace(/\p{Cs}$/u, "")}…`;
+    return text.length <= this.#limit ? text : `${text.slice(0, this.#limit - 1).replace(/\p{Cs}$/u, "")}${ELLIPSIS}`;
   }
 
   #content(value: unknown, format: string | undefined): string {
@@ -238,7 +238,8 @@ export const labelOf = (
     const writer = new LabelWriter(context, Math.max(1, limit), itemsMax);
     const text = write(writer);
     const width = writer.isDeclared ? Math.min(limit, declaredWidth) : limit;
-    const isCut = text.includes("…");
+    // The exported `describe` returns only a text, so its mark is the only sign of a cut.
+    const isCut = text.includes(ELLIPSIS);
     const label = { text, certificates: writer.certificates, isAbridged: isCut || writer.hasShortenedList };
     if (!writer.hasList || (text.length <= width && !isCut)) return label;
     if (shortest === undefined || text.length < shortest.text.length) shortest = label;

@@ -20,12 +20,12 @@ import type { InternalRunResult } from "../../simulator/engine/run-input.ts";
 import { timescaleOf } from "../../simulator/harsh/measure-timescale.ts";
 import {
   countEvents,
+  isTooHard,
   type Prepared,
   prepare,
   type RunResult,
   runOnce,
   sliceOf,
-  tooHard,
   type Violation,
   withFaults,
 } from "../../simulator/index.ts";
@@ -96,7 +96,7 @@ const verdictsOf = (prepared: Prepared, result: RunResult, text: string): Verdic
         ? { clause: neverCheckedClause(prepared, id) }
         : overdue === undefined
           ? {}
-          : overdue.clause.startsWith(tooHard)
+          : isTooHard(overdue)
             ? { clause: overdue.clause }
             : {
                 clause: `the run ended before the property could be decided; a longer run may tell: ${overdue.clause}`,
