@@ -2,6 +2,7 @@ import { Deadline } from "../deadline.ts";
 import { type Decimal, fromUnits, placesMaxOf, unitsOf } from "../decimals.ts";
 import { type EndpointOrder, endpointOrder, never } from "../endpoint-order.ts";
 import type { History, Operation } from "../history.ts";
+import { processText } from "../process-text.ts";
 import type { CounterInput, ExactCounterInput } from "../specifications/collection-operations.ts";
 import { type IntervalOptions, type IntervalVerdict, noViolation } from "./interval-verdict.ts";
 import { SubsetSums } from "./subset-sums.ts";
@@ -196,7 +197,7 @@ export const checkCounterSums = (
     exercised++;
     const objection = additions.objection(at, isSettled(operation));
     if (objection === false) continue;
-    const subject = `${input.kind === "read" ? "read" : `add(${input.delta})`} → ${output} of process ${process}`;
+    const subject = `${input.kind === "read" ? "read" : `add(${input.delta})`} → ${output} of ${processText(process)}`;
     if (objection !== undefined)
       return {
         verdict: "violated",

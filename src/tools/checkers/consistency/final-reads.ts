@@ -8,6 +8,7 @@ import type { Deadline } from "../deadline.ts";
 import { type Decimal, isNegative, minus } from "../decimals.ts";
 import { type EndpointOrder, endpointOrder } from "../endpoint-order.ts";
 import type { History } from "../history.ts";
+import { processText } from "../process-text.ts";
 import type { ExactCounterInput } from "../specifications/collection-operations.ts";
 import type { CounterOperation } from "./counter-interval.ts";
 import { FinalViews } from "./final-views.ts";
@@ -32,7 +33,7 @@ const findDecrease = (
       if (highest === undefined || isNegative(minus(highest.output!, earlier.output))) highest = earlier;
     }
     if (highest === undefined || !isNegative(minus(read.output, highest.output!))) continue;
-    const sentence = `the final read → ${read.output} of process ${read.process} is below the ${highest.output} that process ${highest.process} had seen before`;
+    const sentence = `the final read → ${read.output} of ${processText(read.process)} is below the ${highest.output} that ${processText(highest.process)} had seen before`;
     return { operations: [highest, read], sentence };
   }
   return undefined;
@@ -68,7 +69,7 @@ export const findLostAddition = (
   if (isExplained === true) return {};
   const { reads, additions } = views.conflict;
   const { output, process } = operations[reads.at(-1) ?? finals.at(-1)!]!;
-  const subject = `the final read → ${output} of process ${process}${reads.length > 1 ? ", or one before it," : ""}`;
+  const subject = `the final read → ${output} of ${processText(process)}${reads.length > 1 ? ", or one before it," : ""}`;
   const lost = "an addition that an earlier read included";
   if (isExplained === undefined)
     return {

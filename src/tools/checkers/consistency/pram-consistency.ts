@@ -1,3 +1,4 @@
+import { processText } from "../process-text.ts";
 import {
   type CausalCulprit,
   type CausalLimits,
@@ -45,7 +46,7 @@ export const checkPramConsistency = (
       return { verdict: "violated", culprit: { process, ...result.culprit } };
     }
     if (result.verdict === "holds") views.push(...result.views.filter((view) => view.process === process));
-    if (result.verdict === "unknown") reason ??= `in the view of process ${process}: ${result.reason}`;
+    if (result.verdict === "unknown") reason ??= `in the view of ${processText(process)}: ${result.reason}`;
   }
   return reason === undefined ? { verdict: "holds", views } : { verdict: "unknown", reason };
 };

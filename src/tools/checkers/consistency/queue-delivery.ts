@@ -8,6 +8,7 @@ import { describe } from "../../../model/plain/plain.ts";
 import { type EndpointOrder, endpointOrder, never } from "../endpoint-order.ts";
 import type { History } from "../history.ts";
 import type { CheckLimits } from "../linearizability/linearizability.ts";
+import { processText } from "../process-text.ts";
 import type { DeliveryInput } from "../specifications/collection-operations.ts";
 import { firstWhere } from "./first-where.ts";
 import type { IntervalCulprit } from "./interval-verdict.ts";
@@ -283,7 +284,7 @@ class Deliveries {
     const recorded = [...new Set(involved)].filter((one) => one !== initially).sort((a, b) => a - b);
     return {
       operations: recorded.map((one) => operations[one]!),
-      sentence: `${input.kind} of process ${process} ${what}`,
+      sentence: `${input.kind} of ${processText(process)} ${what}`,
     };
   }
 }

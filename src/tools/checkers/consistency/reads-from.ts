@@ -2,6 +2,7 @@ import { describe } from "../../../model/plain/plain.ts";
 import { endpointOrder } from "../endpoint-order.ts";
 import { type History, HistoryError, type Operation } from "../history.ts";
 import { Interner } from "../linearizability/transitions.ts";
+import { processText } from "../process-text.ts";
 
 /** A read or a write. Omit `key` for a single register. */
 export type ReadWriteInput =
@@ -127,7 +128,7 @@ export const readsFrom = (history: ReadWriteHistory, initial: unknown = null): R
 export const describeAccess = ({ input, output, process }: Operation<ReadWriteInput, unknown>): string => {
   const key = input.key === undefined ? "" : `${input.key}`;
   if ("value" in input) {
-    return `${input.kind}(${key === "" ? "" : `${key}, `}${describe(input.value)}) of process ${process}`;
+    return `${input.kind}(${key === "" ? "" : `${key}, `}${describe(input.value)}) of ${processText(process)}`;
   }
-  return `${input.kind}${key === "" ? "" : `(${key})`} → ${describe(output)} of process ${process}`;
+  return `${input.kind}${key === "" ? "" : `(${key})`} → ${describe(output)} of ${processText(process)}`;
 };

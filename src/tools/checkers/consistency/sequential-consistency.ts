@@ -5,6 +5,7 @@ import type { History, Operation } from "../history.ts";
 import type { CheckLimits } from "../linearizability/linearizability.ts";
 import { OrderSearch } from "../linearizability/order-search.ts";
 import { Transitions } from "../linearizability/transitions.ts";
+import { processText } from "../process-text.ts";
 import { describeOperation, type Specification } from "../specifications/specification.ts";
 import { ProgramOrder } from "./program-order.ts";
 
@@ -197,7 +198,7 @@ const sentenceOf = <State, Input, Output>(
   { best, blocked }: Omit<SequentialCulprit<State, Input, Output>, "sentence">,
 ): string => {
   const named = (operation: Operation<Input, Output>): string => describeOperation(specification, operation);
-  const next = blocked.map((operation) => `${named(operation)} of process ${operation.process}`).join(" and ");
+  const next = blocked.map((operation) => `${named(operation)} of ${processText(operation.process)}`).join(" and ");
   const order = best.order.slice(-listedOperationsMax).map(named).join(", then ");
   const from =
     order === "" ? "initially" : `at best after ${best.order.length > listedOperationsMax ? "…, " : ""}${order}`;

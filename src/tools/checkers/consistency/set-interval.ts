@@ -12,6 +12,7 @@ import { Deadline } from "../deadline.ts";
 import { type EndpointOrder, endpointOrder } from "../endpoint-order.ts";
 import type { History, Operation } from "../history.ts";
 import { listAt } from "../list-at.ts";
+import { processText } from "../process-text.ts";
 import type { SetInput, SetOutput } from "../specifications/collection-operations.ts";
 import { firstWhere } from "./first-where.ts";
 import { type IntervalCulprit, type IntervalOptions, type IntervalVerdict, noViolation } from "./interval-verdict.ts";
@@ -164,17 +165,17 @@ class SetReads<V extends string | number> {
       return this.#culprit(read, `${what}, which no client had tried to add`);
     if (floor === start) return this.#culprit(read, `${what}, which is an initial member`);
     if (shownBy === undefined) {
-      const cause = `which was ${isShown ? "removed" : "added"} by process ${operations[floor]!.process} before`;
+      const cause = `which was ${isShown ? "removed" : "added"} by ${processText(operations[floor]!.process)} before`;
       return this.#culprit(read, `${what}, ${cause}`, floor);
     }
-    const cause = `${isShown ? "whose removal" : "which"} process ${operations[shownBy]!.process} had seen before`;
+    const cause = `${isShown ? "whose removal" : "which"} ${processText(operations[shownBy]!.process)} had seen before`;
     const culprit = this.#culprit(read, `${what}, ${cause}`, shownBy);
     return { ...culprit, sentence: `the final ${culprit.sentence}` };
   }
 
   #culprit(read: number, what: string, ...causes: readonly number[]): Culprit<V> {
     const { operations } = this.#order;
-    const sentence = `${this.#nameOf(operations[read]!)} of process ${operations[read]!.process} ${what}`;
+    const sentence = `${this.#nameOf(operations[read]!)} of ${processText(operations[read]!.process)} ${what}`;
     return { operations: [...causes, read].map((at) => operations[at]!), sentence };
   }
 }

@@ -5,6 +5,7 @@ import { type EndpointOrder, never } from "../endpoint-order.ts";
 import { type BestOrder, type Core, coreToReport, shrinkCore } from "../failing-core.ts";
 import type { History, Operation } from "../history.ts";
 import { outputDifference } from "../output-difference.ts";
+import { processText } from "../process-text.ts";
 import { describeOperation, illegal, type Specification, SpecificationError } from "../specifications/specification.ts";
 import type { AppendOrder, AppendSearch } from "./append-search.ts";
 import { Linearization, type LongestLinearization } from "./linearization.ts";
@@ -405,13 +406,13 @@ const wrongFieldsText = <State, Input, Output>(
   const writes = longestPrefix.filter(({ input, output }) => specification.readOnly?.(input, output) !== true);
   const order = `${writes.length > precedingMax ? "…, " : ""}${writes.slice(-precedingMax).map(called).join(", then ")}`;
   const when = writes.length === 0 ? "in the initial state" : `after ${order}`;
-  return `the answer to ${called(misfit)} of process ${misfit.process} fits into no order: ${difference}. At best, the ${specification.name} executes it ${when}`;
+  return `the answer to ${called(misfit)} of ${processText(misfit.process)} fits into no order: ${difference}. At best, the ${specification.name} executes it ${when}`;
 };
 
 const subjectOf = <State, Input, Output>(
   specification: Specification<State, Input, Output>,
   misfit: Operation<Input, Output>,
-): string => `${describeOperation(specification, misfit)} of process ${misfit.process}`;
+): string => `${describeOperation(specification, misfit)} of ${processText(misfit.process)}`;
 
 const sentenceOf = <State, Input, Output>(
   specification: Specification<State, Input, Output>,

@@ -2,6 +2,7 @@ import { describe } from "../../../model/plain/plain.ts";
 import { type Decimal, decimalOf } from "../decimals.ts";
 import { isRead } from "../formats/function-names.ts";
 import type { RecordedOperation } from "../formats/recorded-operation.ts";
+import { processText } from "../process-text.ts";
 import { illegal, type Specification } from "../specifications/specification.ts";
 import { bankMonitor, checkTotals } from "./bank-monitor.ts";
 import {
@@ -93,7 +94,7 @@ const findStrangeAccount: NonNullable<HistoryModel<unknown, BankInput, ReadResul
     const lost = strangeIn(first, one.output!);
     if (added === undefined && lost === undefined) continue;
     const what = added === undefined ? `lacks the account ${lost}` : `shows the unknown account ${added}`;
-    const sentence = `a read of process ${one.process} ${what}, which no transfer names`;
+    const sentence = `a read of ${processText(one.process)} ${what}, which no transfer names`;
     return { sentence, operations: initial === undefined ? [reads[0]!, one] : [one] };
   }
   return undefined;

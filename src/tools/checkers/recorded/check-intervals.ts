@@ -11,6 +11,7 @@ import { contentText } from "../formats/key-names.ts";
 import type { RecordedHistory } from "../formats/recorded-history.ts";
 import type { RecordedOperation } from "../formats/recorded-operation.ts";
 import type { History, Operation } from "../history.ts";
+import { processText } from "../process-text.ts";
 import type { ExactCounterInput, SetInput, SetOutput } from "../specifications/collection-operations.ts";
 import type { Specification } from "../specifications/specification.ts";
 import { recordOf, type SourcedOperation } from "./object-history.ts";
@@ -86,7 +87,7 @@ const whyNotConverged = (
   history: RecordedHistory,
 ): string | undefined => {
   const placeOf = ({ process, invokeOffset }: RecordedOperation): string =>
-    `process ${process} (${history.source.place(invokeOffset)})`;
+    `${processText(process)} (${history.source.place(invokeOffset)})`;
   const missing = last.filter((read) => !isAnswered(read));
   if (missing.length > 0) {
     return `the final read of ${placeOf(missing[0]!)}${missing.length > 1 ? ` and ${missing.length - 1} more` : ""} has no answer, so a replica may lack updates`;

@@ -3,6 +3,7 @@ import { Deadline, isOutOfTime, timeReason } from "../deadline.ts";
 import type { RecordedHistory } from "../formats/recorded-history.ts";
 import type { RecordedOperation } from "../formats/recorded-operation.ts";
 import { type LogAccess, logAccessesOf } from "../models/log-records.ts";
+import { processText } from "../process-text.ts";
 import { cycleAmong } from "../transactions/cycle-among.ts";
 import { Consumer, UnansweredPolls } from "./log-consumers.ts";
 import { LogIndex, type LogViolation } from "./log-index.ts";
@@ -96,7 +97,7 @@ const flowsOf = (accesses: readonly LogAccess[], logs: Logs, guesses?: Guesses):
 const findCycle = (flows: readonly Flow[], logs: Logs): LogViolation | undefined => {
   const cycle = cycleAmong(flows);
   if (cycle === undefined) return undefined;
-  const what = `process ${cycle[0]!.to.process} polls a record that was not committed: ${cycle.length} transactions each poll what another of them sent`;
+  const what = `${processText(cycle[0]!.to.process)} polls a record that was not committed: ${cycle.length} transactions each poll what another of them sent`;
   return logs.of(cycle[0]!.key).violation(what, ...cycle.map(({ from }) => from));
 };
 

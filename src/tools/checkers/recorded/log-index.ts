@@ -3,6 +3,7 @@ import type { Deadline } from "../deadline.ts";
 import type { RecordedOperation } from "../formats/recorded-operation.ts";
 import { listAt } from "../list-at.ts";
 import type { LogRecord } from "../models/log-records.ts";
+import { processText } from "../process-text.ts";
 import {
   ascending,
   type Candidates,
@@ -84,7 +85,7 @@ export class LogIndex {
     const { last, mayRewind } = position;
     if (record.offset! > last.record.offset! + 1n) this.#neighbours.push([last, observation]);
     if (record.offset! > last.record.offset! || mayRewind) return undefined;
-    const what = `a poll of process ${operation.process} shows offset ${record.offset} after ${last.record.offset}`;
+    const what = `a poll of ${processText(operation.process)} shows offset ${record.offset} after ${last.record.offset}`;
     return this.violation(what, last.operation, operation);
   }
 
@@ -174,7 +175,7 @@ export class LogIndex {
     for (const [last, { record, operation }] of this.#neighbours) {
       const expected = following.get(last.record.offset!)!;
       if (expected === record.offset) continue;
-      const what = `a poll of process ${operation.process} skips offset ${expected}: it shows ${record.offset} after ${last.record.offset}`;
+      const what = `a poll of ${processText(operation.process)} skips offset ${expected}: it shows ${record.offset} after ${last.record.offset}`;
       return this.violation(what, this.#byOffset.get(expected)!.operation, last.operation, operation);
     }
     return undefined;
@@ -188,7 +189,7 @@ export class LogIndex {
       const expected = offsets[from === undefined ? 0 : firstWhere(offsets, (offset) => offset >= from)];
       if (expected === undefined || expected >= record.offset!) continue;
       const start = from === undefined ? "the beginning" : `offset ${from}`;
-      const what = `a poll of process ${operation.process} from ${start} skips offset ${expected}: its first record has offset ${record.offset}`;
+      const what = `a poll of ${processText(operation.process)} from ${start} skips offset ${expected}: its first record has offset ${record.offset}`;
       return this.violation(what, this.#byOffset.get(expected)!.operation, operation);
     }
     return undefined;
@@ -210,7 +211,7 @@ export class LogIndex {
     last: Floor,
     ...polls: readonly RecordedOperation[]
   ): LogViolation {
-    const what = `a send of process ${operation.process} got offset ${offset} after its last one got ${last.offset}`;
+    const what = `a send of ${processText(operation.process)} got offset ${offset} after its last one got ${last.offset}`;
     // An offset that no acknowledgement names is known from a poll.
     const sources = [last.offset, offset].flatMap((one) => this.#byOffset.get(one)?.operation ?? []);
     return this.violation(what, last.operation, operation, ...sources, ...polls);

@@ -2,12 +2,14 @@
  * The checkers explain a violation by orders and dependencies. Some violations have a much simpler cause, such as an id
  * that was returned twice, and are explained by that.
  */
+
 import { describe } from "../../../model/plain/plain.ts";
 import { equalContent } from "../content-equality.ts";
 import type { Operation } from "../history.ts";
 import { echoModel } from "../models/echo-model.ts";
 import type { HistoryModel } from "../models/history-model.ts";
 import { uniqueIdsModel } from "../models/unique-ids-model.ts";
+import { processText } from "../process-text.ts";
 import { describeOperation, type Specification } from "../specifications/specification.ts";
 import type { TransactionAnomaly } from "../transactions/anomaly.ts";
 import type { Transaction } from "../transactions/transaction.ts";
@@ -21,9 +23,9 @@ const repeatedId = (misfit: SourcedOperation, operations: readonly SourcedOperat
   const first = operations.find(
     (one) => one !== misfit && one.output === misfit.output && one.record.invokeEvent < misfit.record.returnEvent!,
   );
-  if (first === undefined) return `${id} was returned to process ${misfit.process}, but it was taken initially`;
-  const others = first.process === misfit.process ? "" : ` and to process ${misfit.process}`;
-  return `${id} was returned twice, to process ${first.process}${others}`;
+  if (first === undefined) return `${id} was returned to ${processText(misfit.process)}, but it was taken initially`;
+  const others = first.process === misfit.process ? "" : ` and to ${processText(misfit.process)}`;
+  return `${id} was returned twice, to ${processText(first.process)}${others}`;
 };
 
 const unwrittenValue = (
@@ -40,10 +42,10 @@ const unwrittenValue = (
   // Appends build values that no single operation names.
   if (ofKey.some((one) => inputOf(one).kind === "append")) return undefined;
   const write = ofKey.find((one) => equalContent(inputOf(one).value, read.output));
-  const subject = `${describeOperation(specification, read)} of process ${read.process}`;
+  const subject = `${describeOperation(specification, read)} of ${processText(read.process)}`;
   if (write === undefined) return `${subject} returns a value that was never written, unless by a call that failed`;
   if (write.record.invokeEvent < read.record.returnEvent!) return undefined;
-  const writer = `${describeOperation(specification, write)} of process ${write.process}`;
+  const writer = `${describeOperation(specification, write)} of ${processText(write.process)}`;
   return `${subject} returns a value before it was written: ${writer} was called only later`;
 };
 
@@ -57,7 +59,7 @@ export const plainCauseOf = (
   const misfit = failed as SourcedOperation;
   if (name === uniqueIdsModel.name) return repeatedId(misfit, operations);
   if (name !== echoModel.name) return unwrittenValue(misfit, operations, specification);
-  return `process ${misfit.process} sent ${describe(recordOf(misfit).argument)}, but the echo was ${describe(misfit.output)}`;
+  return `${processText(misfit.process)} sent ${describe(recordOf(misfit).argument)}, but the echo was ${describe(misfit.output)}`;
 };
 
 type Transactions = readonly Transaction<TransactionPart>[];

@@ -1,4 +1,5 @@
 import { type Deadline, isOutOfMemory, isOutOfTime, memoryReason, timeReason } from "../deadline.ts";
+import { processText } from "../process-text.ts";
 import type { DependencyStep, PlainAnomalies, TransactionAnomaly } from "./anomaly.ts";
 import {
   type AnomalyKind,
@@ -107,7 +108,7 @@ const nameOfLabel: { readonly [label: number]: DependencyStep["dependency"] } = 
 
 const sentenceOfStep = ({ transactions, explain }: Workload, step: CycleStep): string => {
   const { from, to, label } = step;
-  if (label === process) return `process ${transactions[from]!.process} called T${to} after T${from}`;
+  if (label === process) return `${processText(transactions[from]!.process)} called T${to} after T${from}`;
   if (label === realtime) return `T${from} had returned when T${to} was called`;
   const base = nameOfLabel[label] === "ww" ? ww : nameOfLabel[label] === "rw" ? rw : label;
   const sentence = explain({ ...step, label: base });
