@@ -251,14 +251,20 @@ it("leaves a test undecided if a teacher's code throws, but fails a hand-in that
   writeHandIn(cwd, "own.ts", own);
   writeHandIn(cwd, "eager.ts", solution);
   writeHandIn(cwd, "init.ts", replaced(solution, [["init: () => (", "init: () => null.x ?? ("]]));
-  const args = ["exercise", "check", "eager.ts", "init.ts", "--exercise", "own.ts", "--json"];
+  const handler = "broadcast(_s, io, text) {";
+  writeHandIn(cwd, "todo.ts", replaced(solution, [[handler, `${handler} throw "see (notes.ts:3)";`]]));
+  const args = ["exercise", "check", "eager.ts", "init.ts", "todo.ts", "--exercise", "own.ts", "--json"];
   const { stdout, stderr } = quorate(args, { cwd });
   expect(stderr).toBe("");
   const tests = [3, 4, 5].map((line) => ({
     result: "undecided",
     summary: expect.stringContaining(`(own.ts:${line})`),
   }));
-  expect(JSON.parse(stdout).handIns).toMatchObject([{ result: "undecided", tests }, { result: "failed" }]);
+  expect(JSON.parse(stdout).handIns).toMatchObject([
+    { result: "undecided", tests },
+    { result: "failed" },
+    { result: "failed" },
+  ]);
 });
 
 it("exits with 130 after Ctrl-C, and says that scores are missing", async () => {

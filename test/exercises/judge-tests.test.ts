@@ -39,7 +39,7 @@ const examinerOf = (reportOf: (task: RunTask | ExploreTask) => Report, fields: P
     searchSeeds: search,
     searchStates: search,
     resultOfError: (thrown) => Promise.reject(thrown) as never,
-    namesExercise: () => false,
+    isInExercise: () => false,
     demonstrate: async () => ({ outcome: "holds", summary: "demonstrated" }),
     explain: async (_evidence, { explains }) => (explains ? { diagram: "drawn" } : {}),
     ...fields,
@@ -92,7 +92,7 @@ describe("a test of random runs", () => {
 
   it("is undecided if a teacher's handler throws, but fails if the hand-in's does", async () => {
     const judge = async (property: string, isTeachers: boolean) => {
-      const examiner = examinerOf(() => ({ verdicts: [violation(property)] }), { namesExercise: () => isTeachers });
+      const examiner = examinerOf(() => ({ verdicts: [violation(property)] }), { isInExercise: () => isTeachers });
       return (await judgeTest(trialOf({}, { examiner }))).outcome;
     };
     const outcomes = [await judge(thrownId, true), await judge(thrownId, false), await judge("P", true)];

@@ -35,8 +35,8 @@ export interface Examiner extends Pick<RunTask, "scenario" | "code" | "drawing" 
   searchStates(task: ExploreTask): Promise<ExploreReport>;
   /** The result for what a search has thrown. */
   readonly resultOfError: (thrown: unknown) => Judged;
-  /** Whether the report of a handler that throws or loops is about a teacher's code. */
-  namesExercise(clause: string): boolean;
+  /** Whether the line at which a handler throws or loops is in a teacher's code. */
+  isInExercise(place: string | undefined): boolean;
   /** Runs a test of the stage `processes`, which has no points. */
   readonly demonstrate: (trial: Trial) => Promise<Judged>;
   explain(evidence: Evidence, trial: Trial): Promise<Explanation>;

@@ -10,8 +10,8 @@ import { isModulePath } from "../../tools/user-files/module-path.ts";
 import type { HandInParts } from "../bundler/bundle-files.ts";
 import { exerciseErrorText } from "../grading/examiner.ts";
 
-/** How a place in each file of a hand-in begins. */
-const placesIn = ({ files }: HandInParts): readonly string[] => [...files.keys()].map((name) => `${basename(name)}:`);
+const isInHandIn = (place: string, { files }: HandInParts): boolean =>
+  [...files.keys()].some((name) => place.startsWith(`${basename(name)}:`));
 
 /**
  * The error for an exception outside the handlers, if it may come from a teacher's exercise: from its setup, workload
@@ -22,17 +22,12 @@ export const exerciseError = (thrown: unknown, handIn: HandInParts, exercise = "
   const cause = thrown instanceof PropertyError ? thrown.cause : thrown;
   const place = isError(cause) ? sourceLineOf(cause.stack ?? "") : "";
   const isBadUsage = place === "" && failureOf(thrown).exitCode === exitUsage;
-  if (isBadUsage || placesIn(handIn).some((own) => place.startsWith(own))) return undefined;
+  if (isBadUsage || isInHandIn(place, handIn)) return undefined;
   const message = isError(thrown) ? thrown.message : String(thrown);
   const where = `(${place || basename(exercise)})`;
   return new CliError(exitUnknown, exerciseErrorText(message.endsWith(where) ? message : `${message} ${where}`));
 };
 
-/**
- * Whether the report of a handler that throws or loops names a line of a teacher's code, such as of its client. A
- * verdict has no field for the line, so this looks for a stack trace's `file.ts:12`, whatever words surround it.
- */
-export const namesExercise = (clause: string, handIn: HandInParts, exercise = ""): boolean =>
-  isModulePath(exercise) &&
-  /\.[cm]?[jt]s:\d/.test(clause) &&
-  !placesIn(handIn).some((own) => clause.includes(`(${own}`) || ` ${clause}`.includes(` ${own}`));
+/** Whether the line at which a handler throws or loops is in a teacher's code, such as in its client. */
+export const isInExercise = (place: string | undefined, handIn: HandInParts, exercise = ""): boolean =>
+  isModulePath(exercise) && place !== undefined && !isInHandIn(place, handIn);

@@ -102,7 +102,12 @@ export interface LabQuestions {
 /** How a search of a hand-in has ended. `isUsage` says that the hand-in breaks a rule. */
 export type Examined =
   | { readonly kind: "report"; readonly report: RunReport | ExploreReport }
-  | { readonly kind: "failure"; readonly message: string; readonly isUsage: boolean };
+  | {
+      readonly kind: "failure";
+      readonly message: string;
+      readonly place?: string | undefined;
+      readonly isUsage: boolean;
+    };
 
 /** A student's handler, and where it begins: `raft.ts:12`. */
 export interface StepHandler {

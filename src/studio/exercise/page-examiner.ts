@@ -11,12 +11,12 @@ export const placePattern: RegExp = /([^\s(]+\.[cm]?[jt]s:\d+)/;
 /** Searches a hand-in in a sandboxed worker, for the grader. */
 export const pageExaminer = ({ name, isOwn }: ShownExercise, simulator: Simulator, seed: number): Examiner => {
   // An error from the hand-in names its line. The course's exercises are tested, so they are never to blame.
-  const namesExercise = (message: string): boolean => isOwn && !placePattern.test(message);
+  const isInExercise = (place = ""): boolean => isOwn && !placePattern.test(place);
   const examine = async (task: RunTask | ExploreTask): Promise<RunReport | ExploreReport> => {
     const answer = await simulator.ask("examine", { task });
     if (answer.kind === "report") return answer.report;
-    const { message, isUsage } = answer;
-    throw isUsage || !namesExercise(message) ? new HandInError(message) : new Error(exerciseErrorText(message));
+    const { message, place, isUsage } = answer;
+    throw isUsage || !isInExercise(place) ? new HandInError(message) : new Error(exerciseErrorText(message));
   };
   return {
     scenario: { kind: "file", path: `${name}.ts` },
@@ -30,7 +30,7 @@ export const pageExaminer = ({ name, isOwn }: ShownExercise, simulator: Simulato
       outcome: thrown instanceof HandInError ? "violated" : "unknown",
       summary: (thrown as Error).message,
     }),
-    namesExercise,
+    isInExercise,
     demonstrate: async () => ({
       outcome: "holds",
       summary: "left out: a browser can't start real processes",

@@ -1,6 +1,6 @@
 import type { Verdict } from "../checkers/index.ts";
 import { thrownId } from "../checkers/properties/thrown-id.ts";
-import { type Counterexample, isChangeAfterSending, type Prepared, runCampaign } from "../simulator/index.ts";
+import { type Counterexample, type Prepared, runCampaign } from "../simulator/index.ts";
 import type { Drawing, DrawnViolation } from "./draw-violation.ts";
 import { drawCounterexample } from "./explain/observe-run.ts";
 
@@ -29,7 +29,7 @@ export const findChangedMessage = (prepared: Prepared, code: string, drawing: Dr
   });
   const verdict = verdicts.find(({ property }) => property === thrownId);
   const found: Counterexample | undefined = counterexamples.get(thrownId);
-  if (verdict === undefined || found === undefined || !isChangeAfterSending(found.violation.clause)) return undefined;
+  if (verdict === undefined || found?.violation.isChangeAfterSending !== true) return undefined;
   const { clause } = found.violation;
   const diagram = drawCounterexample(prepared, found, drawing, { eventsMax, cover: "outside" });
   return { verdict, violation: { property: thrownId, clause, diagram, replay: verdict.replay } };

@@ -40,6 +40,7 @@ export const lostExploration = (
     strength: { by: "counterexample" },
     exercised: 1,
     clause,
+    ...(lost.place !== undefined && { place: lost.place }),
   };
   return {
     scenario: note.scenario,

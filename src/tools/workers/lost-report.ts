@@ -147,6 +147,7 @@ const withLoop = (
     strength: { by: "counterexample" },
     exercised: runs + 1,
     clause,
+    ...(lost.place !== undefined && { place: lost.place }),
     ...(replay === undefined ? {} : { replay }),
   };
   return {

@@ -7,7 +7,7 @@ import { shownPlayground } from "../../../tools/lesson-engine/playground/venue.t
 import { searchStates } from "../../../tools/searches/explore-search.ts";
 import { pulseStop, pulseWords } from "../../../tools/searches/pulse.ts";
 import { searchRuns } from "../../../tools/searches/run-search.ts";
-import { messageWithLine } from "../../../tools/simulator/engine/exception-text.ts";
+import { messageWithLine, placeOfException } from "../../../tools/simulator/engine/exception-text.ts";
 import { type Prepared, prepare, UsageError, withFaults } from "../../../tools/simulator/index.ts";
 import { answerQuestions } from "../../engine/answer-questions.ts";
 import { exerciseIn } from "../../engine/exercises.ts";
@@ -79,7 +79,12 @@ const answersFor = (
         throw new UsageError("a step does not end: one of its loops was stopped.");
       return { kind: "report", report };
     } catch (thrown) {
-      return { kind: "failure", message: messageWithLine(thrown), isUsage: thrown instanceof UsageError };
+      return {
+        kind: "failure",
+        message: messageWithLine(thrown),
+        place: placeOfException(thrown),
+        isUsage: thrown instanceof UsageError,
+      };
     }
   };
   return {

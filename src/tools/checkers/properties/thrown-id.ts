@@ -10,5 +10,5 @@ const throws = " throws: ";
 export const exceptionClause = (process: string, exception: string): string =>
   `process ${process}${throws}${exception}`;
 
-/** Whether `exceptionClause` wrote a clause. The exported types and the JSON of a violation have no field for that. */
+/** Whether `exceptionClause` wrote a clause. This only chooses between two headings. */
 export const isExceptionClause = (clause: string): boolean => clause.includes(throws);

@@ -11,7 +11,7 @@ import {
 import type { VolatileImage } from "../../../model/runtime/volatile-image.ts";
 import { type Property, type Prospect, type Report, withNames } from "../../checkers/index.ts";
 import { exceptionClause } from "../../checkers/properties/thrown-id.ts";
-import { type Fault, thrownText } from "../../simulator/index.ts";
+import { type Fault, placeOfException, thrownText } from "../../simulator/index.ts";
 import type { Exploration } from "../exploration.ts";
 import type { PartitionChange } from "../faults/partitions.ts";
 import type { InitialState } from "../states/initial-states.ts";
@@ -37,6 +37,7 @@ const stepStateOf = (event: number, { node, volatile, durable, frames }: NodeIma
 
 interface RecordedViolation {
   readonly clause: string;
+  readonly place?: string | undefined;
   readonly events: readonly number[];
 }
 
@@ -157,7 +158,8 @@ export class TraceRecorder {
     try {
       after = withoutIdleSettle(this.#steps, step.run(event));
     } catch (thrown) {
-      this.violation = { clause: exceptionClause(this.#nameOf(node), thrownText(thrown)), events: [id] };
+      const clause = exceptionClause(this.#nameOf(node), thrownText(thrown));
+      this.violation = { clause, place: placeOfException(thrown), events: [id] };
     }
     this.#images[node] = after;
     if (after.life === "up") this.states.push(stepStateOf(id, after));

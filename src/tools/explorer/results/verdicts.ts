@@ -35,7 +35,7 @@ export const verdictsOf = (
   return [...verdicts, violation(protocol, thrown, 1)];
 };
 
-const violation = ({ id, kind, text }: Judged, { clause, events }: ExploredRun, exercised: number): Verdict => ({
+const violation = ({ id, kind, text }: Judged, { clause, place, events }: ExploredRun, exercised: number): Verdict => ({
   property: id,
   kind,
   text,
@@ -43,6 +43,7 @@ const violation = ({ id, kind, text }: Judged, { clause, events }: ExploredRun, 
   strength: { by: "counterexample", events },
   exercised,
   clause,
+  ...(place !== undefined && { place }),
 });
 
 const verdictOn = (

@@ -34,23 +34,39 @@ export const sourceLineOf = (trace: string): string => {
   return outside === undefined ? "" : `${outside[0].replace(/^.*[\\/]/, "")}:${outside[1]}`;
 };
 
-/**
- * Whether a text from `thrownText` reports the mutation of a sent, written or indicated value. The exported type of a
- * violation has no field for that.
- */
-export const isChangeAfterSending = (clause: string): boolean => clause.endsWith(changeAfterSending);
-
 const changeAfterSending = "what was sent, written or indicated must not change; modify a copy instead";
+
+const isChangeAfterSending = (thrown: unknown): boolean => isTypeError(thrown) && frozenChange.test(thrown.message);
+
+/** The line of user code that threw an exception, as `file.ts:12`. */
+export const placeOfException = (thrown: unknown): string | undefined =>
+  (isError(thrown) && sourceLineOf(thrown.stack ?? "")) || undefined;
 
 /** The message of an exception, with the line of user code that threw it. */
 export const messageWithLine = (thrown: unknown): string => {
   if (!isError(thrown)) return String(thrown);
-  const place = sourceLineOf(thrown.stack ?? "");
-  return place === "" ? thrown.message : `${thrown.message} (${place})`;
+  const place = placeOfException(thrown);
+  return place === undefined ? thrown.message : `${thrown.message} (${place})`;
 };
 
 /** Describes an exception from a handler. */
 export const thrownText = (thrown: unknown): string => {
   const text = messageWithLine(thrown);
-  return isTypeError(thrown) && frozenChange.test(thrown.message) ? `${text}: ${changeAfterSending}` : text;
+  return isChangeAfterSending(thrown) ? `${text}: ${changeAfterSending}` : text;
+};
+
+/** What is known of an exception from a handler, beside its text. */
+export interface ExceptionFacts {
+  /** The line of user code that threw, as `file.ts:12`. */
+  readonly place?: string;
+  /** The handler has changed a value that it had sent, written or indicated. */
+  readonly isChangeAfterSending?: true;
+}
+
+export const factsOfException = (thrown: unknown): ExceptionFacts => {
+  const place = placeOfException(thrown);
+  return {
+    ...(place !== undefined && { place }),
+    ...(isChangeAfterSending(thrown) && { isChangeAfterSending: true }),
+  };
 };

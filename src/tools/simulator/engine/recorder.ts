@@ -22,10 +22,10 @@ import { predicateOf } from "../../checkers/properties/invariant.ts";
 import { thrownId } from "../../checkers/properties/thrown-id.ts";
 import { Witness } from "../occurrences/witness.ts";
 import { BodyHash } from "./body-hash.ts";
-import { messageWithLine } from "./exception-text.ts";
+import { type ExceptionFacts, messageWithLine } from "./exception-text.ts";
 
 /** A property violation and the events that caused it. */
-export interface Violation {
+export interface Violation extends ExceptionFacts {
   readonly property: string;
   readonly clause: string;
   readonly events: readonly number[];
@@ -416,10 +416,10 @@ export class Recorder {
   }
 
   /** Records a violation that no property reported, such as an exception in a protocol handler. */
-  fail(property: string, clause: string): void {
+  fail(property: string, clause: string, facts: ExceptionFacts = {}): void {
     if (this.#closedAt !== null) return;
     const event = Math.max(0, this.#events - 1);
-    this.violations.push({ property, clause, events: [event], event });
+    this.violations.push({ property, clause, events: [event], event, ...facts });
   }
 
   #pendingOf(monitor: Monitor, prospect: Prospect): Owed | undefined {

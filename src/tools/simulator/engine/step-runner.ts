@@ -1,6 +1,6 @@
 import { activities, activity, clone, diffPlain, hashPlain } from "../../../model/index.ts";
 import { exceptionClause, thrownId } from "../../checkers/properties/thrown-id.ts";
-import { thrownText } from "./exception-text.ts";
+import { factsOfException, thrownText } from "./exception-text.ts";
 import { AgendaFullError } from "./ordered-agenda.ts";
 import type { OutputRouter } from "./output-router.ts";
 import { PropertyError } from "./recorder.ts";
@@ -64,6 +64,6 @@ export class StepRunner {
   #reportException(node: SimulatedNode, thrown: unknown): void {
     if (thrown instanceof PropertyError || thrown instanceof AgendaFullError) throw thrown;
     if (node.behaviour !== null || node.hasStorageFailed) return;
-    this.#world.recorder.fail(thrownId, exceptionClause(node.name, thrownText(thrown)));
+    this.#world.recorder.fail(thrownId, exceptionClause(node.name, thrownText(thrown)), factsOfException(thrown));
   }
 }

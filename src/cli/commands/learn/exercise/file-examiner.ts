@@ -1,7 +1,7 @@
 /* Searches a hand-in's file in worker threads and real processes, for the grader. */
 import type { Evidence, Examiner, Explanation, Judged, Trial } from "../../../../course/grading/examiner.ts";
 import { commonTask, failureIn, notesOf, passed, runTask } from "../../../../course/grading/judge-test.ts";
-import { namesExercise } from "../../../../course/hand-ins/exercise-error.ts";
+import { isInExercise } from "../../../../course/hand-ins/exercise-error.ts";
 import { counted } from "../../../../model/text/numbers.ts";
 import type { Verdict } from "../../../../tools/checkers/index.ts";
 import { thrownId } from "../../../../tools/checkers/properties/thrown-id.ts";
@@ -103,7 +103,7 @@ export const fileExaminer = (grading: GradingWithParts, pool: WorkerPool): Exami
   searchSeeds: (task) => searchSeeds(task, grading, pool),
   searchStates: (task) => searchStates(task, grading),
   resultOfError,
-  namesExercise: (clause) => namesExercise(clause, grading.parts, grading.exercise),
+  isInExercise: (place) => isInExercise(place, grading.parts, grading.exercise),
   demonstrate,
   explain: (evidence, trial) => explain(evidence, trial, grading, pool),
 });
