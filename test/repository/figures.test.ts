@@ -1,5 +1,6 @@
 // Compares the figures in the manual's prose with the constants that cause them. Most are times and sizes that no
-// test can afford to reach. limits.test.ts does the same for the tables of limits.
+// test can afford to reach. This shows that page and constant agree, not that the code obeys the constant.
+// limits.test.ts does the same for the tables of limits.
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { constantIn } from "./constant-in.ts";
@@ -20,13 +21,20 @@ const units = {
 };
 const numbers: Readonly<Record<string, number>> = { a: 1, three: 3, four: 4, five: 5, seven: 7, ten: 10 };
 
+const constantOf = (file: string, name: string): number => constantIn(readFileSync(`src/${file}`, "utf8"), name)!;
+
 /** A quotation with its figure in braces, and the constant in `src`. The figure is `scale` times the constant. */
 type Figure = readonly [quotation: string, file: string, constant: string, scale?: number];
 
 const figures: Readonly<Record<string, readonly Figure[]>> = {
   "reference/log.md": [
     ["for at least {a second}, it was suspended", "service/server/log/cluster-log.ts", "pauseMsMin"],
-    ["no connection in the first {5 s}", "service/server/log/cluster-log.ts", "outageTicks", units.s],
+    [
+      "no connection in the first {5 s}",
+      "service/server/log/cluster-log.ts",
+      "outageTicks",
+      constantOf("service/server/log/cluster-log.ts", "tickMs"),
+    ],
     ["a request took {500 ms} or more", "service/server/log/request-log.ts", "slowMsMin"],
     ["The pause doubles up to {10 minutes}", "service/host/transport/repeat-summary.ts", "pauseMsMax"],
     ["The first {5} are written at once", "service/host/transport/transport.ts", "reportsMax"],
@@ -148,7 +156,12 @@ const figures: Readonly<Record<string, readonly Figure[]>> = {
     ["uses {seven} spare descriptors", "service/host/descriptors.ts", "sparesMax"],
   ],
   "store/disks.md": [
-    ["{15 %} of `files/`", "service/replication/replica/reclaiming.ts", "cleaningShare", 1.2],
+    [
+      "{15 %} of `files/`",
+      "service/replication/replica/reclaiming.ts",
+      "cleaningShare",
+      constantOf("service/host/files/node-disk-space.ts", "marginFactor"),
+    ],
 
     ["may be about {200 ms} out of date", "service/host/repair/superblock.ts", "syncAfterMs"],
     ["The note takes {32} bytes", "service/host/repair/superblock-format.ts", "syncedBytes"],
@@ -200,7 +213,7 @@ const figures: Readonly<Record<string, readonly Figure[]>> = {
     ["about {128 MiB} at most", "programs/modules/cached-compiler.ts", "cacheBytesMax"],
     ["the default is {10,000}", "programs/run/fault-plan.ts", "durationMsMaxDefault"],
     ["more than {4 KiB} may be cut", "programs/disk/file-contents.ts", "pageBytes"],
-    ["has waited {13} seconds", "programs/network/connection-timer.ts", "briefBackOffUsMax", 13 / 12.6e6],
+    ["has waited {12.6} seconds", "programs/network/connection-timer.ts", "briefBackOffUsMax", 1e-6],
   ],
   "verify/counterexamples.md": [
     ["has room for {400} steps", "tools/reports/draw-violation.ts", "rowsShownOfOne"],
@@ -232,6 +245,6 @@ describe.each(Object.entries(figures))("docs/%s", (page, rows) => {
 
   it.for(rows)("says: %s", ([quotation, file, constant, scale = 1]) => {
     expect(text.includes(quotation.replace(/[{}]/g, "")), "the page has these words").toBe(true);
-    expect(scale * constantIn(readFileSync(`src/${file}`, "utf8"), constant)!).toBeCloseTo(amountIn(quotation), 6);
+    expect(scale * constantOf(file, constant)).toBeCloseTo(amountIn(quotation), 6);
   });
 });

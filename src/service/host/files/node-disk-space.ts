@@ -6,6 +6,9 @@ import type { Files } from "./files.ts";
 import { storageError } from "./node-files.ts";
 import { blockBytes, ReserveFiles, type Shortage, wantedFor } from "./reserve-files.ts";
 
+/** The reserve is a fifth larger than needed, for the margins of its spare files. */
+const marginFactor = 1.2;
+
 const checkMs = 1_000;
 /** The part of the reserve that does not depend on the data. Small volumes and small segments get less. */
 const baseBytesMax = 8 * 1024 * 1024;
@@ -161,8 +164,7 @@ export class NodeDiskSpace implements DiskSpace {
   }
 
   reserveFor(bytes: number, mayShrink: boolean): void {
-    // Add a fifth for the margins of the spare files.
-    const targetBytes = this.#baseBytes + blockBytes * Math.floor((1.2 * bytes) / blockBytes);
+    const targetBytes = this.#baseBytes + blockBytes * Math.floor((marginFactor * bytes) / blockBytes);
     this.#isGrowing = targetBytes > this.#targetBytes && this.#targetBytes > 0;
     this.#targetBytes = mayShrink ? targetBytes : Math.max(this.#targetBytes, targetBytes);
     if (this.#reserve.bytes < this.#targetBytes) this.#adjustSoon();
