@@ -85,7 +85,7 @@ export const parts = {
     make: checkTypes,
   },
   declarations: {
-    reads: compiled,
+    reads: () => compiled().flatMap((path) => [path, `${path}.map`]),
     writes: built(/\.d\.ts(\.map)?$/),
     make: () => runStep("declarations"),
   },
