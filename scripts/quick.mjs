@@ -54,7 +54,9 @@ ensureInstalled();
 
 function testStage(name, selected) {
   // Each further worker loads the modules again, which costs more than a few pure files take.
-  const options = selected.length <= 4 && selected.every(isPure) ? { fileParallelism: false } : {};
+  const hasOneWorker = selected.length <= 4 && selected.every(isPure);
+  // A broken protocol can make its searches run for many minutes, so the first failure ends the stage.
+  const options = { bail: 1, ...(hasOneWorker && { fileParallelism: false }) };
   const run = () => runTests({ picks: picks.filter(({ file }) => selected.includes(file)), options });
   return selected.length > 0 && { name, run };
 }

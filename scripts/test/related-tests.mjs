@@ -87,7 +87,8 @@ function withinBudget(groups) {
 
 /**
  * Test files among `paths` run whole. The other `picks` are the tests that lie with the files, and those of their
- * features, as far as the time allows. `leftOut` has the rest of them, and `untested` the paths without any.
+ * features, as far as the time allows. `leftOut` has the rest of them, and all tests that lie among those features'
+ * sources. `untested` has the paths without any test.
  */
 export function relatedTests(paths) {
   const allTests = testFiles();
@@ -100,14 +101,17 @@ export function relatedTests(paths) {
       const own = files[0] === path ? ownTestsOf(path, tests) : tests.filter((test) => files.includes(test));
       return { path, own, features: files.flatMap(featuresOf) };
     });
-  const { picks, leftOut } = withinBudget([
-    picksOfTests([...new Set(found.flatMap(({ own }) => own))]),
-    featurePicks([...new Set(found.flatMap(({ features }) => features))]),
-    paths.flatMap(scenarioPicksOf),
-  ]);
+  const own = [...new Set(found.flatMap((one) => one.own))];
+  const names = [...new Set(found.flatMap((one) => one.features))];
+  // The single tests of a fast file have no stored costs.
+  const ofFeatures = featurePicks(names).map((pick) => (isFast(pick.file) ? { file: pick.file } : pick));
+  const fitting = withinBudget([picksOfTests(own), ofFeatures, paths.flatMap(scenarioPicksOf)]);
+  const picks = [...wholeFiles(named), ...fitting.picks];
+  const amongSources = tests.filter((test) => featuresOf(test).some((name) => names.includes(name)));
+  const runsWhole = (test) => picks.some(({ file, pattern }) => file === test && pattern === undefined);
   return {
-    picks: [...wholeFiles(named), ...picks],
-    leftOut: leftOut.filter(({ file }) => !named.includes(file)),
+    picks,
+    leftOut: [...fitting.leftOut, ...wholeFiles([...own, ...amongSources])].filter(({ file }) => !runsWhole(file)),
     untested: found.filter(({ own, features }) => own.length + features.length === 0).map(({ path }) => path),
   };
 }

@@ -85,11 +85,12 @@ function missingTests(picks, ended) {
     .map(({ file, missing }) => ({ file, failure: missing }));
 }
 
-/** If a long file started last, the other cores would be idle for minutes. */
-function longestFirst(picks) {
+/** If a long file started last, the other cores would be idle for minutes. But a run that bails out wants to fail early. */
+function inOrder(picks, { bail = 0 }) {
   const costs = storedCosts();
   const secondsOf = ({ file }) => costOfFile(file, costs).seconds;
-  return picks.toSorted((one, other) => secondsOf(other) - secondsOf(one));
+  const longestFirst = picks.toSorted((one, other) => secondsOf(other) - secondsOf(one));
+  return bail > 0 ? longestFirst.toReversed() : longestFirst;
 }
 
 /**
@@ -97,7 +98,7 @@ function longestFirst(picks) {
  * file. Resolves with `ok`, the lines of a `summary`, and the results of the files that have `ended`.
  */
 export async function runTests({ picks, options = {}, variables = {}, onFile = () => {} }) {
-  const files = longestFirst(merged(picks.filter(({ file }) => existsSync(join(root, file)))));
+  const files = inOrder(merged(picks.filter(({ file }) => existsSync(join(root, file)))), options);
   const env = environmentOf(files, variables);
   const results = { fileCount: files.length, passed: 0, failures: [], ended: [] };
   const receive = (message) => {

@@ -57,6 +57,15 @@ describe("the tests that `npm run quick` selects", () => {
     expect(relatedTests([gossip]).picks).toEqual([{ file: gossip }]);
   });
 
+  it("for Raft leave its slow files to --all, whole, also those of its scenarios", () => {
+    expect(relatedTests(["src/service/consensus/raft"]).leftOut).toEqual(
+      expect.arrayContaining([
+        { file: "src/course/service-scenarios/raft/scenarios/conformance.slow.test.ts" },
+        { file: "src/course/service-scenarios/raft/scripted/course/course.slow.test.ts" },
+      ]),
+    );
+  });
+
   it("name a file that belongs to no feature", () => {
     expect(relatedTests(["src/studio/tsconfig.json"])).toMatchObject({
       picks: [],
