@@ -1,11 +1,11 @@
 import { spawnSync } from "node:child_process";
-import { once } from "node:events";
 import { cpSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { assertHolds } from "quorate/testing";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { parseReplay, replayString } from "../../../src/tools/simulator/index.ts";
+import { warningsOf } from "../../support/warnings-of.ts";
 import { type Finished, isOneSentence, quorate, quorateHere, scratchFolder, startQuorate } from "./command.ts";
 
 // The scenario files are written outside the repository, with no package.json above them.
@@ -95,11 +95,8 @@ describe("a protocol file outside the repository", () => {
     const explored = await quorateHere(["explore", path]);
     expect(explored).toMatchObject({ status: 0, stdout: expect.stringMatching(lines) });
     expect(explored.stdout).not.toContain("Handled");
-    const warned = once(process, "warning");
-    await assertHolds(pathToFileURL(path), { runs: 20 });
-    expect(await warned).toMatchObject([
-      { code: "QUORATE_REMARK", message: expect.stringContaining("unable to fail") },
-    ]);
+    const warnings = await warningsOf(async () => assertHolds(pathToFileURL(path), { runs: 20 }));
+    expect(warnings[0]).toMatchObject({ code: "QUORATE_REMARK", message: expect.stringContaining("unable to fail") });
   });
 
   it("the matrix says that a property was never checked", async () => {

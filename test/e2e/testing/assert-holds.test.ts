@@ -1,9 +1,9 @@
-import { once } from "node:events";
 import { invariant, property } from "quorate";
 import { findScenario } from "quorate/scenarios";
 import { parseReplay, prepare, runOnce } from "quorate/simulate";
 import { assertHolds, type VerdictError } from "quorate/testing";
 import { describe, expect, it } from "vitest";
+import { warningsOf } from "../../support/warnings-of.ts";
 
 const links = findScenario("links/perfect")!;
 
@@ -50,11 +50,10 @@ describe("assertHolds", () => {
         return false;
       },
     });
-    const warned = once(process, "warning");
-    assertHolds({ ...links, setup: () => ({ ...prepare(links).setup, properties: [refusing] }) }, { runs: 2 });
-    expect(await warned).toMatchObject([
-      { code: "QUORATE_REMARK", message: expect.stringContaining("returned false") },
-    ]);
+    const warnings = await warningsOf(async () =>
+      assertHolds({ ...links, setup: () => ({ ...prepare(links).setup, properties: [refusing] }) }, { runs: 2 }),
+    );
+    expect(warnings[0]).toMatchObject({ code: "QUORATE_REMARK", message: expect.stringContaining("returned false") });
   });
 
   it("shows a property only the states of real runs", () => {

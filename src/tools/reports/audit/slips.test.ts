@@ -325,10 +325,11 @@ describe("it refuses", () => {
     expect(() => reportOf(setup)).toThrow(error);
   });
 
-  it("a promise from a property, in both searches", () => {
-    const setup = { properties: [onElection(async () => undefined)] };
-    expect(() => reportOf(setup)).toThrow("property P throws: its function on returns a promise");
-    expect(() => explore(prepared(setup))).toThrow("property P throws: its function on returns a promise");
+  it.each(["on", "inspect", "end"])("a promise from a property's %s, in both searches", (name) => {
+    const setup = { properties: [{ ...onElection(() => undefined), [name]: () => Promise.resolve() }] };
+    const refusal = `property P throws: its function ${name} returns a promise`;
+    expect(() => reportOf(setup)).toThrow(refusal);
+    expect(() => explore(prepared(setup))).toThrow(refusal);
   });
 });
 
