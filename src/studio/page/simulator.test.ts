@@ -43,11 +43,11 @@ it("a worker that dies, as without memory, leaves its test undecided", async () 
 });
 
 it.each([
-  ["a teacher's exercise", true, "it throws", "unknown"],
-  ["the hand-in for a teacher's exercise", true, "it throws (raft.ts:3)", "violated"],
-  ["an exercise of the course", false, "it throws", "violated"],
-])("an exception in %s is judged by its line", async (_where, isOwn, message, outcome) => {
+  ["a teacher's exercise", true, undefined, "unknown"],
+  ["the hand-in for a teacher's exercise", true, "raft.ts:3", "violated"],
+  ["an exercise of the course", false, undefined, "violated"],
+])("an exception in %s is judged by its line", async (_where, isOwn, place, outcome) => {
   const { judged, reply } = await searching(isOwn);
-  reply({ answer: { kind: "failure", message, isUsage: false } });
+  reply({ answer: { kind: "failure", message: "see notes.ts:1", place, isUsage: false } });
   expect(await judged).toMatchObject({ outcome });
 });
