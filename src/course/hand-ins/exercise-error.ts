@@ -4,8 +4,7 @@ import { basename } from "node:path";
 import { isError } from "../../model/plain/realm.ts";
 import { CliError, failureOf } from "../../tools/errors/cli-error.ts";
 import { exitUnknown, exitUsage } from "../../tools/errors/exit-code.ts";
-import { PropertyError } from "../../tools/simulator/engine/recorder.ts";
-import { sourceLineOf } from "../../tools/simulator/index.ts";
+import { placeOfFailure } from "../../tools/simulator/engine/recorder.ts";
 import { isModulePath } from "../../tools/user-files/module-path.ts";
 import type { HandInParts } from "../bundler/bundle-files.ts";
 import { exerciseErrorText } from "../grading/examiner.ts";
@@ -19,8 +18,7 @@ const isInHandIn = (place: string, { files }: HandInParts): boolean =>
  */
 export const exerciseError = (thrown: unknown, handIn: HandInParts, exercise = ""): CliError | undefined => {
   if (!isModulePath(exercise)) return undefined;
-  const cause = thrown instanceof PropertyError ? thrown.cause : thrown;
-  const place = isError(cause) ? sourceLineOf(cause.stack ?? "") : "";
+  const place = placeOfFailure(thrown) ?? "";
   const isBadUsage = place === "" && failureOf(thrown).exitCode === exitUsage;
   if (isBadUsage || isInHandIn(place, handIn)) return undefined;
   const message = isError(thrown) ? thrown.message : String(thrown);

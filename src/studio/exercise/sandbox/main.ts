@@ -7,8 +7,8 @@ import { shownPlayground } from "../../../tools/lesson-engine/playground/venue.t
 import { searchStates } from "../../../tools/searches/explore-search.ts";
 import { pulseStop, pulseWords } from "../../../tools/searches/pulse.ts";
 import { searchRuns } from "../../../tools/searches/run-search.ts";
-import { messageWithLine, placeOfException } from "../../../tools/simulator/engine/exception-text.ts";
-import { PropertyError } from "../../../tools/simulator/engine/recorder.ts";
+import { messageWithLine } from "../../../tools/simulator/engine/exception-text.ts";
+import { placeOfFailure } from "../../../tools/simulator/engine/recorder.ts";
 import { type Prepared, prepare, UsageError, withFaults } from "../../../tools/simulator/index.ts";
 import { answerQuestions } from "../../engine/answer-questions.ts";
 import { exerciseIn } from "../../engine/exercises.ts";
@@ -83,7 +83,7 @@ const answersFor = (
       return {
         kind: "failure",
         message: messageWithLine(thrown),
-        place: placeOfException(thrown instanceof PropertyError ? thrown.cause : thrown),
+        place: placeOfFailure(thrown),
         isUsage: thrown instanceof UsageError,
       };
     }

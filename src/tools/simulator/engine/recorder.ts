@@ -22,7 +22,7 @@ import { predicateOf } from "../../checkers/properties/invariant.ts";
 import { thrownId } from "../../checkers/properties/thrown-id.ts";
 import { Witness } from "../occurrences/witness.ts";
 import { BodyHash } from "./body-hash.ts";
-import { type ExceptionFacts, messageWithLine } from "./exception-text.ts";
+import { type ExceptionFacts, messageWithLine, placeOfException } from "./exception-text.ts";
 
 /** A property violation and the events that caused it. */
 export interface Violation extends ExceptionFacts {
@@ -68,6 +68,10 @@ export class PropertyError extends Error {
   readonly code: string = "PROPERTY_THROWS";
   override readonly name: string = "PropertyError";
 }
+
+/** The line of user code at which a search has failed, as `file.ts:12`. For a property, that is the line that threw. */
+export const placeOfFailure = (thrown: unknown): string | undefined =>
+  placeOfException(thrown instanceof PropertyError ? thrown.cause : thrown);
 
 /** Wraps what a property threw. */
 export const propertyErrorOf = ({ id }: Pick<Property, "id">, thrown: unknown): PropertyError =>
