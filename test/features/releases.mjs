@@ -13,7 +13,7 @@ export const releases = {
       "data stored by 0.1.0",
       "data stored by 0.2.0",
       "data stored by '0.3.0'",
-      // The formats of 0.4.0 are those of 0.5.0, so its longer tests rotate.
+      "data stored by '0.4.0'",
       "data stored by '0.5.0'",
       "every metric",
       "takes over the files of the reserve",
@@ -23,10 +23,7 @@ export const releases = {
   },
   "releases: rolling upgrades": {
     sources: ["src/service/host/transport/features", "src/service/replication/entry"],
-    works: tests(
-      upgrades,
-      ...["0.1.0", "0.2.0", "0.3.0", "0.5.0"].map((release) => `a rolling upgrade from ${release}`),
-    ),
+    works: tests(upgrades, "a rolling upgrade from"),
     refuses: ["test/released/downgrade.slow.test.ts", "test/released/etcd.test.ts"],
   },
   "releases: names and JSON": {
