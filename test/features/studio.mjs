@@ -116,7 +116,10 @@ export const studio = {
       "test/web/exercises.test.ts: a teacher's exercise is listed",
       "test/e2e/cli/studio.slow.test.ts: quorate studio --exercises",
     ],
-    refuses: "test/web/exercises.test.ts: refuses a teacher's file that imports one",
+    refuses: [
+      "test/web/exercises.test.ts: refuses a teacher's file that imports one",
+      "test/web/exercise-errors.test.ts",
+    ],
   },
 
   // The lab in a browser

@@ -105,8 +105,8 @@ export type Examined =
   | {
       readonly kind: "failure";
       readonly message: string;
-      readonly place?: string | undefined;
-      readonly isUsage: boolean;
+      /** The code of a teacher's exercise has thrown. */
+      readonly isInExercise: boolean;
     };
 
 /** A student's handler, and where it begins: `raft.ts:12`. */

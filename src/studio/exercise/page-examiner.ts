@@ -5,18 +5,13 @@ import type { Simulator } from "../page/simulator.ts";
 import { HandInError } from "./hand-in-error.ts";
 import type { ShownExercise } from "./shown-exercise.ts";
 
-/** A line of the student's in a sentence, such as `raft.ts:12`. */
-export const placePattern: RegExp = /([^\s(]+\.[cm]?[jt]s:\d+)/;
-
 /** Searches a hand-in in a sandboxed worker, for the grader. */
-export const pageExaminer = ({ name, isOwn }: ShownExercise, simulator: Simulator, seed: number): Examiner => {
-  // An error from the hand-in names its line. The course's exercises are tested, so they are never to blame.
-  const isInExercise = (place = ""): boolean => isOwn && !placePattern.test(place);
+export const pageExaminer = ({ name }: ShownExercise, simulator: Simulator, seed: number): Examiner => {
   const examine = async (task: RunTask | ExploreTask): Promise<RunReport | ExploreReport> => {
     const answer = await simulator.ask("examine", { task });
     if (answer.kind === "report") return answer.report;
-    const { message, place, isUsage } = answer;
-    throw isUsage || !isInExercise(place) ? new HandInError(message) : new Error(exerciseErrorText(message));
+    const { message, isInExercise } = answer;
+    throw isInExercise ? new Error(exerciseErrorText(message)) : new HandInError(message);
   };
   return {
     scenario: { kind: "file", path: `${name}.ts` },
@@ -30,7 +25,8 @@ export const pageExaminer = ({ name, isOwn }: ShownExercise, simulator: Simulato
       outcome: thrown instanceof HandInError ? "violated" : "unknown",
       summary: (thrown as Error).message,
     }),
-    isInExercise,
+    // The sandbox reports a teacher's exception as a failure of the search.
+    isInExercise: () => false,
     demonstrate: async () => ({
       outcome: "holds",
       summary: "left out: a browser can't start real processes",

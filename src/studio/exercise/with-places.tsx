@@ -1,7 +1,9 @@
 import type { JSX } from "preact";
 import type { ExerciseStore } from "./exercise-store.ts";
-import { placePattern } from "./page-examiner.ts";
 import type { Files } from "./workspace/assignment.ts";
+
+/** A line of the student's in a sentence, such as `raft.ts:12`. */
+const placePattern = /([^\s(]+\.[cm]?[jt]s:\d+)/;
 
 export interface ExerciseProps {
   readonly store: ExerciseStore;
