@@ -2,7 +2,8 @@
 import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { filesBelow, parts } from "./parts.mjs";
+import { filesBelow } from "./files-below.mjs";
+import { parts } from "./parts.mjs";
 import { ensureInstalled, ensureNode, refuse, root } from "./setup.mjs";
 
 const settings = ["package.json", "package-lock.json", "tsconfig.json", "tsconfig.base.json"];

@@ -1,8 +1,9 @@
 // The parts of the build, in their order. make.mjs builds a part if one of the sources that it `reads` has changed, or
 // if a file that it `writes` is missing. Paths are relative to the root, with forward slashes.
 import { spawnSync } from "node:child_process";
-import { existsSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { filesBelow } from "./files-below.mjs";
 import { compile, root } from "./setup.mjs";
 
 /** The sources that write-generated.ts writes. */
@@ -16,19 +17,10 @@ export const generated = [
 /** Where the compiler writes a declaration for each source. */
 const compilerOutput = ".cache/types";
 
-export function* filesBelow(folder) {
-  if (!existsSync(join(root, folder))) return;
-  for (const entry of readdirSync(join(root, folder), { withFileTypes: true })) {
-    const path = `${folder}/${entry.name}`;
-    if (entry.isDirectory()) yield* filesBelow(path);
-    else yield path;
-  }
-}
-
 const isSource = (path) => /\.(tsx?|json|html|css|c|h)$/.test(path) && !/\.test(-d)?\.ts$|\/test-support\//.test(path);
 
-const sources = () => [...filesBelow("src")].filter(isSource);
-const built = (pattern) => () => [...filesBelow("dist")].filter((path) => pattern.test(path));
+const sources = () => filesBelow("src").filter(isSource);
+const built = (pattern) => () => filesBelow("dist").filter((path) => pattern.test(path));
 
 /** The parser and the simulator create much short-lived garbage. */
 const nodeOptions = ["--min-semi-space-size=32", "--max-semi-space-size=32", "--single-threaded-gc"];
@@ -49,7 +41,7 @@ function generate() {
 }
 
 const declarationOf = (source) => source.replace(/^src/, compilerOutput).replace(/\.tsx?$/, ".d.ts");
-const compiled = () => [...filesBelow(compilerOutput)].filter((path) => path.endsWith(".d.ts"));
+const compiled = () => filesBelow(compilerOutput).filter((path) => path.endsWith(".d.ts"));
 
 /** The compiler neither removes the declaration of a deleted source, nor writes a deleted declaration again. */
 function checkTypes() {

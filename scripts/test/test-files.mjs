@@ -1,20 +1,13 @@
 // The test files, and the Vitest project of each. Paths are relative to the root and have forward slashes.
-import { existsSync, readdirSync, statSync } from "node:fs";
+import { existsSync, statSync } from "node:fs";
 import { join, relative, resolve, sep } from "node:path";
+import { filesBelow } from "../build/files-below.mjs";
 import { refuse, root } from "../build/setup.mjs";
 
 export const fromRoot = (path) => relative(root, resolve(root, path)).replaceAll(sep, "/");
 
 /** A file, or all files below a folder. */
-export function filesIn(path) {
-  if (!statSync(join(root, path)).isDirectory()) return [path];
-  return readdirSync(join(root, path), { withFileTypes: true })
-    .filter(({ name }) => name !== "node_modules" && !name.startsWith("."))
-    .flatMap((entry) => {
-      const inner = path === "" ? entry.name : `${path}/${entry.name}`;
-      return entry.isDirectory() ? filesIn(inner) : [inner];
-    });
-}
+export const filesIn = (path) => (statSync(join(root, path)).isDirectory() ? filesBelow(path) : [path]);
 
 /** The judges have a runner of their own, and the examples of the gates are not tests. */
 const isTest = (file) => file.endsWith(".test.ts") && !/^test\/(judges|repository\/gates)\//.test(file);
