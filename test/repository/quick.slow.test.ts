@@ -37,6 +37,10 @@ describe("npm run quick in a fresh clone", () => {
     expect(stagesOf(quick(oneTest).stdout)).toEqual(["✔ lint", "✔ generate", "✔ types", "✔ pure tests"]);
   });
 
+  it("checks a test that uses the browser's types, also without the other tests", () => {
+    expect(stagesOf(quick("src/studio/page/simulator.test.ts").stdout)).toContain("✔ types");
+  });
+
   it("refuses a path that does not exist", () => {
     expect(quick("src/nowhere")).toMatchObject({ status: 64, output: expect.stringContaining("src/nowhere") });
   });
