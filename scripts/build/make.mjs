@@ -46,6 +46,20 @@ function isAlive(pid) {
   }
 }
 
+/** A lock is empty for a moment while it is written, and forever if the disk was full. */
+const emptyLockMsMax = 5_000;
+
+/** A process that was killed while it built leaves its lock behind. */
+function isAbandoned(lock) {
+  try {
+    const holder = Number(readFileSync(lock, "utf8"));
+    return holder > 0 ? !isAlive(holder) : Date.now() - statSync(lock).mtimeMs > emptyLockMsMax;
+  } catch (error) {
+    if (error.code === "ENOENT") return false;
+    throw error;
+  }
+}
+
 /** One build at a time: two commands that are started together would remove each other's output. */
 function alone(work) {
   const lock = join(root, ".cache", "building");
@@ -57,9 +71,7 @@ function alone(work) {
     } catch (error) {
       if (error.code !== "EEXIST") throw error;
     }
-    // A process that was killed while it built left its lock behind.
-    const holder = existsSync(lock) ? Number(readFileSync(lock, "utf8")) : 0;
-    if (holder > 0 && !isAlive(holder)) rmSync(lock, { force: true });
+    if (isAbandoned(lock)) rmSync(lock, { force: true });
     else Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 100);
   }
   try {

@@ -54,13 +54,12 @@ function checkTypes() {
   return compile(["-b"]);
 }
 
-const definesProtocols = (path) => /^src\/(course\/(?!hand-ins)|service\/(consensus|replication|store)\/)/.test(path);
 const canRunInLessons = (path) => !/^src\/(cli|programs|studio|service\/(client|host|server|wire))\//.test(path);
 
 export const parts = {
   generated: {
     reads: () => [
-      ...sources().filter((path) => definesProtocols(path) && !generated.includes(path)),
+      ...sources().filter((path) => canRunInLessons(path) && !generated.includes(path)),
       "docs/glossary.md",
     ],
     writes: () => generated,
