@@ -38,10 +38,18 @@ function ownTestsOf(file, tests) {
   return tests.filter((test) => dirname(test) === dirname(file) && stemOf(test) === stemOf(file));
 }
 
-function scenarioPicksOf(file) {
-  if (!/^src\/course\/.*\.scenario\.ts$/.test(file)) return [];
-  const ids = [...textOf(file).matchAll(/^ {2}id: "([^"]+)",$/gm)].map(([, id]) => id);
-  return ids.flatMap((id) => testsOfEachScenario.map((test) => ({ file: test, pattern: `${escaped(id)}(?![\\w-])` })));
+/** Patterns for the ids in a file of scenarios. Of a computed id, only the beginning is known. */
+function idPatternsOf(file) {
+  const text = textOf(file);
+  const whole = [...text.matchAll(/"([a-z-]+\/[a-z\d-]+)"/g)].map(([, id]) => `${id}(?![\\w-])`);
+  const beginnings = [...text.matchAll(/\bid: `([a-z-]+\/[a-z\d-]*)\$\{/g)].map(([, beginning]) => beginning);
+  return [...whole, ...beginnings];
+}
+
+function scenarioPicksOf(files) {
+  const patterns = files.filter((file) => /^src\/course\/.*\.scenario\.ts$/.test(file)).flatMap(idPatternsOf);
+  const pattern = [...new Set(patterns)].join("|");
+  return patterns.length === 0 ? [] : testsOfEachScenario.map((file) => ({ file, pattern }));
 }
 
 /** A slow file is represented by its tests in the core, if it has any. */
@@ -105,7 +113,7 @@ export function relatedTests(paths) {
   const names = [...new Set(found.flatMap((one) => one.features))];
   // The single tests of a fast file have no stored costs.
   const ofFeatures = featurePicks(names).map((pick) => (isFast(pick.file) ? { file: pick.file } : pick));
-  const fitting = withinBudget([picksOfTests(own), ofFeatures, paths.flatMap(scenarioPicksOf)]);
+  const fitting = withinBudget([picksOfTests(own), ofFeatures, scenarioPicksOf(paths.flatMap(filesIn))]);
   const picks = [...wholeFiles(named), ...fitting.picks];
   const amongSources = tests.filter((test) => featuresOf(test).some((name) => names.includes(name)));
   const runsWhole = (test) => picks.some(({ file, pattern }) => file === test && pattern === undefined);

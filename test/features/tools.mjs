@@ -379,7 +379,10 @@ export const tools = {
     refuses: "src/tools/trace/file/trace-file.test.ts: the error for malformed file",
   },
   "quorate export": {
-    sources: ["src/cli/commands/verify/export", "src/tools/trace/export/", "src/tools/trace/svg/"],
+    sources: [
+      "src/cli/commands/verify/export",
+      ...["export", "svg", "diagram", "scene"].map((name) => `src/tools/trace/${name}/`),
+    ],
     works: [
       "src/tools/trace/export/export-svg.test.ts",
       "test/e2e/cli/lab.slow.test.ts: quorate export writes",

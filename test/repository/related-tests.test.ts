@@ -29,23 +29,25 @@ describe("the tests that `npm run quick` selects", () => {
     ["src/service/consensus/raft/commitment.ts", "src/service/consensus/raft/raft.test.ts"],
     ["src/service/store/kv/transaction.ts", "src/service/store/kv/transaction.test.ts"],
     ["src/cli/commands/store/compact.ts", "test/e2e/service/coordination-commands.slow.test.ts"],
+    ["src/tools/trace/diagram/draw-events.ts", "src/tools/trace/export/export-svg.test.ts"],
     ["test/determinism/print-hashes.mjs", "test/determinism/determinism.slow.test.ts"],
   ])("for %s include %s", (path, test) => {
-    const { picks, leftOut, untested } = relatedTests([path]);
-    expect(filesOf([...picks, ...leftOut])).toContain(test);
+    const { picks, untested } = relatedTests([path]);
+    expect(filesOf(picks)).toContain(test);
     expect(filesOf(picks).filter((file) => file.includes("explorer"))).toEqual([]);
     expect(untested).toEqual([]);
   });
 
-  it("for a scenario include the lab's tests of that scenario, and of no other", () => {
-    const { picks, leftOut } = relatedTests(["src/course/textbook/links/fifo-link.scenario.ts"]);
-    const selects = (name: string) =>
-      [...picks, ...leftOut].some(({ file, pattern }) => file.includes("whole-lab") && new RegExp(pattern).test(name));
-    expect(["links/fifo opens", "links/fifo-2 opens", "links/perfect opens"].map(selects)).toEqual([
-      true,
-      false,
-      false,
-    ]);
+  it.each([
+    ["links/fifo-link.scenario.ts", "links/fifo", "links/fifo-2"],
+    ["election", "election/bully", "links/fifo"],
+    ["commit/two-phase-commit.scenario.ts", "commit/two-phase", "commit/three-phase"],
+    ["convergence/sessions/session.scenario.ts", "convergence/read-your-writes", "links/fifo"],
+  ])("for %s run or name the lab's tests of %s, but not of %s", (path, own, other) => {
+    const { picks, leftOut } = relatedTests([`src/course/textbook/${path}`]);
+    const selects = (id: string) =>
+      [...picks, ...leftOut].some(({ file, pattern }) => file.includes("whole-lab") && new RegExp(pattern).test(id));
+    expect([own, other].map(selects)).toEqual([true, false]);
   });
 
   it("for a large folder leave out the dear tests, unless one is named", () => {
