@@ -1,5 +1,4 @@
-import type { EventId, NodeId, TraceEvent } from "../../../model/index.ts";
-import { eventText } from "../view/event-text.ts";
+import { describe, type EventId, type NodeId, type TraceEvent } from "../../../model/index.ts";
 import { isTreason } from "../view/lies.ts";
 import type { TraceView } from "../view/trace-view.ts";
 import type { PositionOf } from "./positions.ts";
@@ -80,7 +79,14 @@ export const sendsAcrossPartitions = ({ events }: TraceView): ReadonlySet<EventI
   return sends;
 };
 
-const textLengthMax = 200;
+const payloadDepthMax = 8;
+
+/** The strings in a message or an indication, which may be wrapped in several envelopes. */
+const stringsIn = (value: unknown, depth = 0): readonly string[] => {
+  if (typeof value === "string") return value === "" ? [] : [value];
+  if (typeof value !== "object" || value === null || ArrayBuffer.isView(value) || depth === payloadDepthMax) return [];
+  return Object.values(value).flatMap((part) => stringsIn(part, depth + 1));
+};
 
 /**
  * A band for each message that a broadcast held back until another message came: from the payload's first arrival at a
@@ -94,7 +100,7 @@ export const holdBackBandsOf = (view: TraceView, positionOf: PositionOf): readon
   for (const event of view.events) {
     const { id, kind, node, peer, cause = -1 } = event;
     if (node === undefined || (!isDelivery(event) && (kind !== "deliver" || node === peer))) continue;
-    for (const payload of eventText(event, view, textLengthMax).match(/"[^"]+"/g) ?? []) {
+    for (const payload of stringsIn((view.sendOf(event) ?? event).data)) {
       const key = `${node} ${payload}`;
       const arrival = arrivals.get(key);
       if (kind === "deliver" && arrival === undefined) arrivals.set(key, id);
@@ -104,7 +110,7 @@ export const holdBackBandsOf = (view: TraceView, positionOf: PositionOf): readon
       bands.push({
         kind: "held back",
         node,
-        text: `${payload} held back`,
+        text: `${describe(payload)} held back`,
         from: positionOf(arrival),
         until: positionOf(id),
       });
