@@ -98,6 +98,11 @@ describe("edge cases", () => {
     expect(checkListAppend(lists("x+1 @0 0-5", "x+2 @0 3-6"), { consistency: "serializable" }).verdict).toBe("holds");
   });
 
+  it("says by a field that a limit has left a history undecided", () => {
+    const found = checkListAppend(lists(...longFork), { expired: () => true });
+    expect(found).toMatchObject({ verdict: "unknown", isAtLimit: true });
+  });
+
   it("an empty history is strictly serializable", () => {
     expect(checkListAppend([])).toEqual({ verdict: "holds", anomalies: [], ruledOut: [], order: [] });
   });
