@@ -47,35 +47,39 @@ export const unknownVerdict = (
   clause,
 });
 
-/**
- * A "violated" result. Its run leads to `state`, takes the `closing` steps, and then repeats `loop`, which may be
- * empty.
- */
-export const violatedBy = (
-  { exploration, search, origins, property, code }: LivenessSearch,
-  state: number,
-  { closing, loop }: { readonly closing: readonly SearchStep[]; readonly loop: readonly SearchStep[] },
-): LivenessFinding => {
+/** A "violated" result with `run` as its counterexample. */
+export const violatedIn = ({ exploration, search, property }: LivenessSearch, run: ExploredRun): LivenessFinding => {
   const { id, kind, text } = property;
-  const { start, steps } = search.paths.to(state);
-  const stem = [...steps, ...closing];
-  const run = counterexampleOf(exploration, origins[start]!, [...stem, ...loop], {
-    property: id,
-    kind,
-    code,
-    loopFrom: stem.length,
-  });
-  assert(run.loop !== undefined, "a run that stays pending repeats itself");
-  const strength = { by: "counterexample", events: run.events } as const;
-  const exercised = exploration.monitor.exercised(0);
   const verdict: Verdict = {
     property: id,
     kind,
     text,
     verdict: "violated",
-    strength,
-    exercised,
+    strength: { by: "counterexample", events: run.events },
+    exercised: exploration.monitor.exercised(0),
     clause: run.clause,
   };
   return { verdict, run, distinct: search.distinct };
+};
+
+/**
+ * A "violated" result. Its run leads to `state`, takes the `closing` steps, and then repeats `loop`, which may be
+ * empty.
+ */
+export const violatedBy = (
+  searched: LivenessSearch,
+  state: number,
+  { closing, loop }: { readonly closing: readonly SearchStep[]; readonly loop: readonly SearchStep[] },
+): LivenessFinding => {
+  const { exploration, search, origins, property, code } = searched;
+  const { start, steps } = search.paths.to(state);
+  const stem = [...steps, ...closing];
+  const run = counterexampleOf(exploration, origins[start]!, [...stem, ...loop], {
+    property: property.id,
+    kind: property.kind,
+    code,
+    loopFrom: stem.length,
+  });
+  assert(run.loop !== undefined, "a run that stays pending repeats itself");
+  return violatedIn(searched, run);
 };

@@ -222,3 +222,34 @@ describe("liveness is not decided", () => {
     expect(judged(both, "EAT")).toBe(judged(plain, "EAT"));
   });
 });
+
+describe("a liveness property that reports a violation itself", () => {
+  const ring = prepare(ringScenario, {});
+  const reporting = (fields: object, options: ExploreOptions) => {
+    const own = { id: "OWN", kind: "liveness", text: "", init: () => ({}), pending: () => null, ...fields } as const;
+    const setup = () => ({ ...ring.setup, properties: [property(own as never)] });
+    return judged(
+      search(scenario({ id: "test/own", title: "", model: ring.model, parameters: {}, setup }), {}, options),
+      "OWN",
+    );
+  };
+  const at = (wanted: string): Pick<AnyProperty, "on"> => ({
+    on: (_s, { kind }, report) => (kind === wanted ? report.violated("wrong") : report.premise()),
+  });
+
+  it.each([{}, { timeoutsMax: 3 }, { order: "depth-first" }] as const)(
+    "is violated, with the options %o",
+    (options) => {
+      expect(["boot", "indication"].map((kind) => reporting(at(kind), options))).toEqual([
+        "violated: wrong",
+        "violated: wrong",
+      ]);
+      expect(reporting(at("crash"), options)).not.toContain("violated:");
+    },
+  );
+
+  it("is undecided if it has `end`, which runs before a run is over", () => {
+    const end: AnyProperty["end"] = (_s, _prospect, report) => report.violated("not done");
+    expect(reporting({ end }, {})).toMatch(/^unknown: .*use `pending` instead/);
+  });
+});

@@ -9,7 +9,7 @@ import { decideByLassos } from "./lassos.ts";
 import { type LivenessFinding, undecided, unknownVerdict } from "./liveness-finding.ts";
 import {
   findQuiescentViolation,
-  quiescentCounterexample,
+  finiteCounterexample,
   readsTimeText,
   searchForQuiescence,
 } from "./quiescence-search.ts";
@@ -43,7 +43,8 @@ const obstacleOf = ({ resolved, workloads, prepared }: Exploration): string | nu
  * There are two kinds of counterexample. The first is a quiescent state with a pending obligation, which is reported as
  * soon as a search finds it, in any search order. The second is a lasso (a path into a fair cycle), which needs the
  * complete state graph. If the graph is incomplete, or the options impose a limit that fair runs do not have, only the
- * first kind can be found and the verdict is never "holds".
+ * first kind can be found and the verdict is never "holds". A property may also report a violation itself, as a safety
+ * property does.
  *
  * Symmetry and partial-order reduction are not used, because they do not preserve per-process fairness.
  */
@@ -67,16 +68,11 @@ const decideOnGraph = (prepared: Prepared, options: ExploreOptions, property: An
   ]);
   const { local, resolved, monitor } = exploration;
   const lasso = new LassoGraph(local, prepared.setup.processes.length, resolved.network);
-  let throws = false;
-  const onViolation = (): boolean => {
-    throws = true;
-    return true;
-  };
-  const searched = searchForQuiescence(exploration, options, property, { edges: lasso, onViolation });
-  const quiescent = quiescentCounterexample(searched);
-  if (quiescent !== null) return quiescent;
+  const searched = searchForQuiescence(exploration, options, property, { edges: lasso });
+  const finite = finiteCounterexample(searched);
+  if (finite !== null) return finite;
   const { cut } = searched.search;
-  if (throws) return undecided(searched, "a process throws, so the rest of its run is unknown");
+  if (searched.interruption !== undefined) return undecided(searched, searched.interruption);
   if (local.refusal !== null) return undecided(searched, local.refusal);
   if (monitor.readsTime(0)) return undecided(searched, readsTimeText);
   if (cut !== null) return undecided(searched, `the search is incomplete, and liveness needs every state: ${cut}`);

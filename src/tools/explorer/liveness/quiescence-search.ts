@@ -1,11 +1,14 @@
 import type { AnyProperty } from "../../checkers/index.ts";
 import type { Exploration } from "../exploration.ts";
 import type { ExploreOptions } from "../explore-options.ts";
+import type { Violation } from "../properties/monitor.ts";
+import { counterexampleOf } from "../results/counterexample.ts";
 import { Search } from "../search/search.ts";
 import type { SearchInput } from "../search/search-input.ts";
 import { addInitialStates, inputOf } from "../search/search-setup.ts";
 import { initialStates } from "../states/initial-states.ts";
-import { type LivenessFinding, type LivenessSearch, undecided, violatedBy } from "./liveness-finding.ts";
+import type { SearchStep } from "./lasso-graph.ts";
+import { type LivenessFinding, type LivenessSearch, undecided, violatedBy, violatedIn } from "./liveness-finding.ts";
 import { Quiescence } from "./quiescence.ts";
 
 /** The reason given for a property that reads the time. */
@@ -18,14 +21,27 @@ export const downMaxOf = ({ resolved, prepared }: Exploration): number =>
 /** A search that stops at the first quiescent state with a pending obligation. */
 export interface QuiescenceSearch extends LivenessSearch {
   readonly quiescence: Quiescence;
+  /** The first run in which the property itself has called `report.violated`. */
+  readonly reported: Schedule | undefined;
+  /** Why the search has not followed every run, if a step has thrown or the property's `end` has reported something. */
+  readonly interruption: string | undefined;
 }
+
+interface Schedule {
+  /** An index into `origins`. */
+  readonly start: number;
+  readonly steps: readonly SearchStep[];
+}
+
+const throwsText = "a process throws, so the rest of its run is unknown";
+const endText = "the property reports a violation, but its `end` runs after every step here: use `pending` instead";
 
 /** Searches until it finds a quiescent state with a pending obligation, or runs out of states or budget. */
 export const searchForQuiescence = (
   exploration: Exploration,
   options: ExploreOptions,
   property: AnyProperty,
-  more: Partial<Pick<SearchInput, "edges" | "onViolation">> = {},
+  more: Partial<Pick<SearchInput, "edges">> = {},
 ): QuiescenceSearch => {
   const { local, steps, monitor, budgets, resolved, prepared } = exploration;
   const { network } = resolved;
@@ -34,18 +50,46 @@ export const searchForQuiescence = (
   // not drop messages forever, so a quiescent state would prove nothing.
   const mayQuiesce = prepared.model.timing === "asynchronous" || network !== "set";
   const endsAt = mayQuiesce ? (state: Int32Array): boolean => quiescence.look(state) : null;
-  const search = new Search({ ...inputOf(exploration, options), ...more, endsAt });
+  const isReport = (found: readonly Violation[]): boolean =>
+    property.end === undefined && found.some((one) => one.property === 0);
+  let reported: Schedule | undefined;
+  let interruption: string | undefined;
+  const onViolation: SearchInput["onViolation"] = (found, parent, event, choice) => {
+    if (isReport(found)) {
+      const { start, steps } = search.paths.to(parent);
+      reported ??= { start, steps: [...steps, [event, choice]] };
+      return true;
+    }
+    interruption ??= found.some((one) => one.property < 0) ? throwsText : endText;
+    // A graph with gaps decides nothing, but a quiescent state may still be found.
+    return more.edges !== undefined;
+  };
+  const search: Search = new Search({ ...inputOf(exploration, options), ...more, onViolation, endsAt });
   const origins = initialStates(exploration);
   addInitialStates(search, exploration, origins, null);
+  const start = origins.findIndex(({ violations }) => isReport(violations));
+  if (start >= 0) {
+    reported = { start, steps: [] };
+    search.stop("violation");
+  }
   search.run();
-  return { exploration, search, origins, property, code: options.code ?? "unknown", quiescence };
+  const code = options.code ?? "unknown";
+  return { exploration, search, origins, property, code, quiescence, reported, interruption };
 };
 
-/** The counterexample that ends in a quiescent state. Null if none was found or the property reads the time. */
-export const quiescentCounterexample = (searched: QuiescenceSearch): LivenessFinding | null => {
-  const { found } = searched.quiescence;
-  if (found === null || searched.exploration.monitor.readsTime(0)) return null;
-  return violatedBy(searched, found.number, { closing: found.closing, loop: [] });
+/**
+ * The counterexample that ends in a quiescent state, or in a report of the property. Null if none was found or the
+ * property reads the time.
+ */
+export const finiteCounterexample = (searched: QuiescenceSearch): LivenessFinding | null => {
+  const { exploration, origins, property, code, quiescence, reported } = searched;
+  if (exploration.monitor.readsTime(0)) return null;
+  if (reported !== undefined) {
+    const label = { property: property.id, kind: "safety", code } as const;
+    return violatedIn(searched, counterexampleOf(exploration, origins[reported.start]!, reported.steps, label));
+  }
+  const { found } = quiescence;
+  return found === null ? null : violatedBy(searched, found.number, { closing: found.closing, loop: [] });
 };
 
 /** Looks only for quiescent counterexamples. `obstacle` tells the user why cycles were not searched. */
@@ -61,5 +105,5 @@ export const findQuiescentViolation = (
   const seen = cut === null ? `the ${distinct} states` : `the first ${distinct} states`;
   const why = monitor.readsTime(0) ? readsTimeText : local.refusal;
   const none = `none of ${seen} ends a run that violates it; runs that never end: ${obstacle}`;
-  return quiescentCounterexample(searched) ?? undecided(searched, why ?? none);
+  return finiteCounterexample(searched) ?? undecided(searched, why ?? none);
 };
