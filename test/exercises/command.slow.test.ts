@@ -267,6 +267,65 @@ it("leaves a test undecided if a teacher's code throws, but fails a hand-in that
   ]);
 });
 
+it("blames the module that threw, whatever its stack trace says", () => {
+  const cwd = join(folder, "blame");
+  const own = `import { defineExercise, findExercise, stack } from "quorate";
+    const usual = findExercise("reliable-broadcast");
+    const client = (start) => ({ name: "client", source: "", init: () => ({}), start, upon: { request: { broadcast() {} } } });
+    const around = (module) => (setup) => ({
+      ...setup, processes: setup.processes.map((one) => ({ ...one, stack: stack(module, { below: one.stack }) })),
+    });
+    const test = (name, start, like = usual.tests[0]) => ({ ...like, name, needs: [], setup: around(client(start)) });
+    const exhaustive = usual.tests.find(({ stage }) => stage === "exhaustive");
+    export default defineExercise({ ...usual, tests: [
+      { ...usual.tests[0], name: "plain" },
+      test("error", (s) => s.absent()),
+      test("string", () => { throw "to do"; }),
+      test("state", (s) => { s.kept = () => {}; }),
+      { ...usual.tests[0], name: "request", setup: around({ ...client(), upon: { request: {} } }) },
+      test("exhaustive", () => { throw "to do"; }, exhaustive),
+      test("exhaustive-state", (s) => { s.kept = () => {}; }, exhaustive),
+    ] });`;
+  const solution = solutionText("reliable-broadcast", "eager.ts");
+  const handler = "broadcast(_s, io, text) {";
+  const mistakes = {
+    "own.ts": `${handler} throw new Error("bad\\n    at other (other.ts:3:1)");`,
+    "using.ts": `${handler} using five = 5;`,
+    "async.ts": `async ${handler}`,
+  };
+  writeHandIn(join(cwd, "teacher"), "own.ts", own);
+  for (const [name, mistake] of Object.entries(mistakes))
+    writeHandIn(cwd, name, replaced(solution, [[handler, mistake]]));
+  writeHandIn(cwd, "wiring.ts", replaced(solution, [["deliver(s", "delivr(s"]]));
+  const args = ["exercise", "check", ...Object.keys(mistakes), "wiring.ts", "--exercise", "teacher/own.ts", "--json"];
+  const { stdout, stderr } = quorate(args, { cwd });
+  expect(stderr).toBe("");
+  const { handIns } = JSON.parse(stdout);
+  const tests = ["failed", ...Array(6).fill("undecided")].map((result) => ({ result }));
+  expect(handIns).toMatchObject([{ tests }, { tests }, { tests }, { result: "failed" }]);
+  expect(JSON.stringify(handIns)).not.toContain("(other.ts:3)");
+});
+
+it("leaves a test undecided if a teacher's handler loops, and refuses an exercise that loops at once", () => {
+  const cwd = join(folder, "looping");
+  const ownWith = (handlers: string) => `import { defineExercise, findExercise, stack } from "quorate";
+    const usual = findExercise("reliable-broadcast");
+    const client = { name: "client", source: "", init: () => ({}), ${handlers} };
+    const wrapped = (one) => ({ ...one, stack: stack(client, { below: one.stack }) });
+    const setup = (usual) => ({ ...usual, processes: usual.processes.map(wrapped) });
+    export default defineExercise({ ...usual, tests: [{ ...usual.tests[0], setup }] });`;
+  writeHandIn(cwd, "later.ts", ownWith("upon: { request: { broadcast() { for (;;); } } }"));
+  writeHandIn(cwd, "start.ts", ownWith("start() { for (;;); }, upon: { request: {} }"));
+  writeHandIn(cwd, "eager.ts", solutionText("reliable-broadcast", "eager.ts"));
+  const check = (own: string) => quorate(["exercise", "check", "eager.ts", "--exercise", own, "--json"], { cwd });
+  expect(JSON.parse(check("later.ts").stdout).handIns[0].tests).toMatchObject([
+    { result: "undecided", summary: expect.stringContaining("loops forever at later.ts:3") },
+  ]);
+  const refused = check("start.ts");
+  expect(refused.status).toBe(64);
+  expect(refused.stdout + refused.stderr).toContain("look for an endless loop");
+});
+
 it("exits with 130 after Ctrl-C, and says that scores are missing", async () => {
   const files = ["ann.ts", "bob.ts"].map((name) => writeHandIn(folder, name, solutionText("raft", "figure-2.ts")));
   const { child, finished } = startQuorate(["exercise", "check", ...files, "--csv", join(folder, "cut.csv")]);

@@ -244,6 +244,7 @@ export const course = {
       "test/exercises/definitions.test.ts: refuses a teacher's definition",
       "test/exercises/wrong-grades.slow.test.ts: refuses a workload with a request",
       "test/exercises/command.slow.test.ts: if a teacher's code throws",
+      "test/exercises/command.slow.test.ts: blames the module that threw",
     ],
   },
 

@@ -111,7 +111,12 @@ export const studio = {
     ),
   },
   "studio: a teacher's exercise": {
-    sources: ["src/cli/commands/learn/studio/exercise-files"],
+    sources: [
+      "src/cli/commands/learn/studio/exercise-files",
+      "src/studio/exercise/page-examiner",
+      "src/studio/exercise/sandbox/main",
+      "src/course/lab/exercises/blame",
+    ],
     works: [
       "test/web/exercises.test.ts: a teacher's exercise is listed",
       "test/e2e/cli/studio.slow.test.ts: quorate studio --exercises",

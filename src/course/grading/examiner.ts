@@ -1,3 +1,4 @@
+import type { Verdict } from "../../tools/checkers/index.ts";
 import type { DrawnViolation } from "../../tools/reports/draw-violation.ts";
 import type { ExploreReport, RunReport } from "../../tools/reports/reports.ts";
 import type { ExploreTask, RunTask } from "../../tools/searches/search-task.ts";
@@ -35,8 +36,8 @@ export interface Examiner extends Pick<RunTask, "scenario" | "code" | "drawing" 
   searchStates(task: ExploreTask): Promise<ExploreReport>;
   /** The result for what a search has thrown. */
   readonly resultOfError: (thrown: unknown) => Judged;
-  /** Whether the line at which a handler throws or loops is in a teacher's code. */
-  isInExercise(place: string | undefined): boolean;
+  /** Whether a handler that throws or loops belongs to a teacher's exercise. */
+  isInExercise(verdict: Verdict): boolean;
   /** Runs a test of the stage `processes`, which has no points. */
   readonly demonstrate: (trial: Trial) => Promise<Judged>;
   explain(evidence: Evidence, trial: Trial): Promise<Explanation>;
@@ -56,4 +57,4 @@ export interface Trial {
 
 /** `what` says what went wrong in the code of a teacher's exercise. */
 export const exerciseErrorText = (what: string): string =>
-  `the exercise's own code failed: ${what}. Either the exercise has a bug, or the hand-in gave it a value that it does not expect.`;
+  `the exercise's own code failed: ${what}. Either the exercise has a bug, or the hand-in lacks a request or gave it a value that it does not expect.`;

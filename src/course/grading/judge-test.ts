@@ -100,8 +100,8 @@ export const failureIn = async (report: Finding, search: Search, trial: Trial): 
   const violated = report.verdicts.filter(({ verdict }) => verdict === "violated");
   const verdict = violated.find(({ property }) => property === report.violations[0]?.property) ?? violated[0];
   if (verdict === undefined) return undefined;
-  const { property, clause = "", place, replay } = verdict;
-  if (property === thrownId && trial.examiner.isInExercise(place))
+  const { property, clause = "", replay } = verdict;
+  if (property === thrownId && trial.examiner.isInExercise(verdict))
     return { outcome: "unknown", summary: exerciseErrorText(clause) };
   const violation = report.violations.find((one) => one.property === property);
   return {

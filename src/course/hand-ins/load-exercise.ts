@@ -1,3 +1,4 @@
+import { runInNewContext } from "node:vm";
 import { nearest, quoteBack } from "../../model/text/nearest.ts";
 import { usage } from "../../tools/errors/cli-error.ts";
 import { importExports } from "../../tools/user-files/import-user-file.ts";
@@ -19,6 +20,18 @@ const exerciseNamed = (name: string): Exercise => {
   throw usage(`there is no exercise ${quoteBack(name)}.${hint} \`quorate exercise\` lists them.`);
 };
 
+/** The start of one run takes milliseconds. No watchdog guards it, since it is not in a worker. */
+const checkSecondsMax = 10;
+
+const withinTime = (check: () => void): void => {
+  try {
+    runInNewContext("check()", { check }, { timeout: 1_000 * checkSecondsMax });
+  } catch (thrown) {
+    if ((thrown as NodeJS.ErrnoException | undefined)?.code !== "ERR_SCRIPT_EXECUTION_TIMEOUT") throw thrown;
+    throw new Error(`a run did not start within ${checkSecondsMax} s; look for an endless loop in your code`);
+  }
+};
+
 /**
  * The exercise of the course with this name, or the one in a teacher's file. That file runs with all of Node, so
  * `nameOrPath` must come from the command line and never from a hand-in. Throws a usage error.
@@ -31,7 +44,7 @@ export const loadExercise = async (nameOrPath: string): Promise<Exercise> => {
       `${nameOrPath} must export one exercise, but exports ${found.length}: write \`export default defineExercise({ … })\`.`,
     );
   try {
-    return checkSetups(defineExercise(found[0]!));
+    return checkSetups(defineExercise(found[0]!), withinTime);
   } catch (thrown) {
     throw loadError(nameOrPath, thrown);
   }

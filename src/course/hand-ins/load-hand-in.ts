@@ -77,12 +77,12 @@ export const loadHandIn = async (
 export const loadIfHandIn = async (path: string, given: string | undefined): Promise<Loaded | undefined> => {
   const exercise = await exerciseOf(path, given);
   if (exercise === undefined) return undefined;
-  const { scenario, hash, parts } = await loadHandIn(exercise, path, given);
+  const { scenario, hash } = await loadHandIn(exercise, path, given);
   return {
     scenario: scenario as unknown as Scenario,
     replayId: `file:${hash}`,
     file: path,
     exploration: { set: { stage: "exhaustive" }, boundsOf: (parameters) => selectedTest(exercise, parameters).bounds },
-    errorOf: (thrown) => exerciseError(thrown, parts, given),
+    errorOf: (thrown) => exerciseError(thrown, given),
   };
 };

@@ -11,6 +11,7 @@ import { childPath, type Program, sharedAt } from "./program.ts";
 import { rawLinks } from "./raw-links.ts";
 import { refusePromiseOf } from "./refuse-promise.ts";
 import type { Handler } from "./step-queue.ts";
+import { thrownBy } from "./thrower.ts";
 import type { VolatileImage } from "./volatile-image.ts";
 
 /** The timers of a module without any, which is the common case. */
@@ -130,7 +131,20 @@ export class InstanceTree {
         shared,
       );
     assert(blueprint.kind === "module", "many(…) cannot be the top of a stack: put it below a module");
-    const { module, below } = blueprint;
+    try {
+      return this.#buildModule(blueprint, path, scope, group, shared);
+    } catch (thrown) {
+      throw thrownBy(blueprint.module, thrown);
+    }
+  }
+
+  #buildModule(
+    { module, below }: Extract<Blueprint, { readonly kind: "module" }>,
+    path: string,
+    scope: Scope,
+    group: Group,
+    shared: boolean,
+  ): Instance {
     const site: Site = { self: group.self, nodes: group.nodes };
     const state = module.init(site);
     refusePromiseOf(state, module.init, module.name);

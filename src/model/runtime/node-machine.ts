@@ -12,6 +12,7 @@ import type { Program } from "./program.ts";
 import { Settling } from "./settling.ts";
 import { StepEffects } from "./step-effects.ts";
 import { type Handler, StepQueue } from "./step-queue.ts";
+import { thrownBy } from "./thrower.ts";
 import type { VolatileImage } from "./volatile-image.ts";
 
 /**
@@ -95,8 +96,10 @@ export class NodeMachine {
     const { requests, module } = this.#tree.top;
     const request = requests[name];
     // Not `assert`: building its message would take longer than the request.
-    if (request === undefined)
-      throw new AssertionError(`${module.name} has no request ${name}; it has ${Object.keys(requests).join(", ")}`);
+    if (request === undefined) {
+      const known = Object.keys(requests).join(", ");
+      throw thrownBy(module, new AssertionError(`${module.name} has no request ${name}; it has ${known}`));
+    }
     request(...args);
     this.#step();
   }
@@ -154,7 +157,11 @@ export class NodeMachine {
     for (const instance of this.#tree.instances) {
       if (!instance.touched) continue;
       instance.touched = false;
-      look(instance.path, instance.state);
+      try {
+        look(instance.path, instance.state);
+      } catch (thrown) {
+        throw thrownBy(instance.module, thrown);
+      }
     }
   }
 

@@ -1,6 +1,7 @@
 import type { HandlerWitness } from "./handler-witness.ts";
 import type { Instance } from "./instance.ts";
 import { refusePromiseOf } from "./refuse-promise.ts";
+import { thrownBy } from "./thrower.ts";
 
 /** A handler without its types. */
 export type Handler = (s: object, io: object, a?: unknown, b?: unknown, c?: unknown, d?: unknown, e?: unknown) => void;
@@ -65,9 +66,7 @@ export class StepQueue {
       return this.drain();
     }
     try {
-      instance.touched = true;
-      this.#check(handler(instance.state, instance.io, a, b, c, d, e), handler, instance, a, b, c);
-      this.#follow(instance);
+      this.#call(handler, instance, a, b, c, d, e);
       this.#runAll();
     } finally {
       this.#clear();
@@ -97,14 +96,22 @@ export class StepQueue {
         throw new Error(
           `one step ran ${handlersPerStepMax} handlers and has more: modules send each other requests in an endless loop`,
         );
-      const { handler, instance, a, b, c } = entry;
+      const { handler, instance, a, b, c, d, e } = entry;
       // Skip an instance that was dropped earlier in this step. If its handler wrote a record, that record would
       // restore the family member at the next boot.
       if (instance.dropped) continue;
-      instance.touched = true;
       this.early = entry.early;
-      this.#check(handler(instance.state, instance.io, a, b, c, entry.d, entry.e), handler, instance, a, b, c);
+      this.#call(handler, instance, a, b, c, d, e);
+    }
+  }
+
+  #call(handler: Handler, instance: Instance, a: unknown, b: unknown, c: unknown, d: unknown, e: unknown): void {
+    instance.touched = true;
+    try {
+      this.#check(handler(instance.state, instance.io, a, b, c, d, e), handler, instance, a, b, c);
       this.#follow(instance);
+    } catch (thrown) {
+      throw thrownBy(instance.module, thrown);
     }
   }
 

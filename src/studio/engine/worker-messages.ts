@@ -105,8 +105,8 @@ export type Examined =
   | {
       readonly kind: "failure";
       readonly message: string;
-      /** The code of a teacher's exercise has thrown. */
-      readonly isInExercise: boolean;
+      /** Otherwise the exercise's setup, workload or property has thrown. */
+      readonly isOfHandIn: boolean;
     };
 
 /** A student's handler, and where it begins: `raft.ts:12`. */

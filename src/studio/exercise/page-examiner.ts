@@ -6,12 +6,13 @@ import { HandInError } from "./hand-in-error.ts";
 import type { ShownExercise } from "./shown-exercise.ts";
 
 /** Searches a hand-in in a sandboxed worker, for the grader. */
-export const pageExaminer = ({ name }: ShownExercise, simulator: Simulator, seed: number): Examiner => {
+export const pageExaminer = ({ name, isOwn }: ShownExercise, simulator: Simulator, seed: number): Examiner => {
   const examine = async (task: RunTask | ExploreTask): Promise<RunReport | ExploreReport> => {
     const answer = await simulator.ask("examine", { task });
     if (answer.kind === "report") return answer.report;
-    const { message, isInExercise } = answer;
-    throw isInExercise ? new Error(exerciseErrorText(message)) : new HandInError(message);
+    const { message, isOfHandIn } = answer;
+    // The course's exercises are tested, so they are never to blame.
+    throw isOwn && !isOfHandIn ? new Error(exerciseErrorText(message)) : new HandInError(message);
   };
   return {
     scenario: { kind: "file", path: `${name}.ts` },
@@ -25,8 +26,7 @@ export const pageExaminer = ({ name }: ShownExercise, simulator: Simulator, seed
       outcome: thrown instanceof HandInError ? "violated" : "unknown",
       summary: (thrown as Error).message,
     }),
-    // The sandbox reports a teacher's exception as a failure of the search.
-    isInExercise: () => false,
+    isInExercise: (verdict) => isOwn && verdict.isInExercise === true,
     demonstrate: async () => ({
       outcome: "holds",
       summary: "left out: a browser can't start real processes",

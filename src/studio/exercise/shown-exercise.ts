@@ -5,6 +5,8 @@ import { fetchJson, studioUrl } from "../course/course-index.ts";
 export interface ShownExercise {
   readonly name: string;
   readonly title: string;
+  /** Whether it comes from a teacher's file. */
+  readonly isOwn: boolean;
   readonly lesson: { readonly id: string; readonly title: string } | undefined;
   /** Markdown, with the model, the properties, the tests and the rules. */
   readonly task: string;

@@ -357,4 +357,15 @@ describe("scenarios of the lab, exhaustively", () => {
     expect(found.map(({ property: id, verdict }) => `${id} ${verdict}`)).toEqual(["protocol violated"]);
     expect(counterexamples.get("protocol")!.clause).toBe("process p1 throws: boom");
   });
+
+  it.each<[string, (s: object, io: { links: Links<unknown>["requests"] }) => void, string]>([
+    ["a receiver that doesn't exist", (_s, io) => io.links.send(1, "hello"), "it sends to process 1"],
+    ["NaN in a message", (_s, io) => io.links.send(0, Number.NaN), "NaN is not plain data"],
+    ["Infinity in the state", (s) => void Object.assign(s, { least: Infinity }), "s.least: Infinity is not plain data"],
+  ])("reports %s as a violation too", (_what, handler, text) => {
+    const upon = { request: { go: handler }, links: { deliver() {} } };
+    const module = { name: "wrong", source: "this test", init: () => ({}), upon };
+    const { counterexamples } = explore(prepared([stack(module as never, { links: network() } as never)], [], go));
+    expect(counterexamples.get("protocol")!.clause).toContain(text);
+  });
 });

@@ -167,9 +167,7 @@ describe("quorate studio --exercises", () => {
     const files = exerciseFiles([{ exercise, code: "" }], [{ id: "my-lesson", title: "My lesson" }]);
     const shown: readonly ShownExercise[] = JSON.parse(await files.get("studio/exercises.json")!());
     expect(shown.map(({ name }) => name)).toEqual(exercises.map(({ name }) => name));
-    expect(shown.filter(({ script }) => script.includes("own-"))).toMatchObject([
-      { title: "Mine", lesson: { title: "My lesson" } },
-    ]);
+    expect(shown.filter(({ isOwn }) => isOwn)).toMatchObject([{ title: "Mine", lesson: { title: "My lesson" } }]);
     expect(shown.flatMap(({ name, chapter }) => (chapter ? `${name} ${chapter.split("\n")[0]}` : []))).toEqual([
       "key-value # A service on a replicated log",
       "sharded-store # Moving shards between groups",

@@ -1,7 +1,7 @@
 import { isObject } from "../../../model/arguments/check-argument.ts";
 import { type Module, type Nothing, stack } from "../../../model/index.ts";
-import { isError } from "../../../model/plain/realm.ts";
 import type { AnyProperty } from "../../../tools/checkers/index.ts";
+import { messageWithLine } from "../../../tools/simulator/engine/exception-text.ts";
 import { faultLimits } from "../../../tools/simulator/faults/fault-plan.ts";
 import {
   type Prepared,
@@ -93,13 +93,16 @@ const checkSetup = (exercise: Exercise, { name, processes, faults }: ExerciseTes
   runOnce({ ...prepared, setup: { ...setup, workload } }, { kind: "seed", seed: 1, edits: [] }, { eventsMax: 0 });
 };
 
-/** Throws UsageError if the setup of a test is not valid. Such a mistake would otherwise fail every hand-in. */
-export const checkSetups = (exercise: Exercise): Exercise => {
+/**
+ * Throws UsageError if the setup of a test is not valid. Such a mistake would otherwise fail every hand-in. `bounded` runs
+ * the check of one test, and may end it with an error.
+ */
+export const checkSetups = (exercise: Exercise, bounded = (check: () => void): void => check()): Exercise => {
   for (const test of exercise.tests)
     try {
-      checkSetup(exercise, test);
+      bounded(() => checkSetup(exercise, test));
     } catch (thrown) {
-      throw new UsageError(`test "${test.name}": ${isError(thrown) ? thrown.message : String(thrown)}`);
+      throw new UsageError(`test "${test.name}": ${messageWithLine(thrown)}`);
     }
   return exercise;
 };

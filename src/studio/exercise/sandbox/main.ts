@@ -1,16 +1,14 @@
 // The program of the sandboxed worker. `quorate studio` joins it with an exercise into one script.
 
-import { findExercise } from "../../../course/lab/exercises/index.ts";
+import { isFailureOfHandIn } from "../../../course/lab/exercises/blame.ts";
 import type { Language } from "../../../course/lab/exercises/language.ts";
 import type { Exercise } from "../../../course/textbook/exercise.setup.ts";
-import { thrownId } from "../../../tools/checkers/properties/thrown-id.ts";
 import { playClip } from "../../../tools/lesson-engine/playground/play-clip.ts";
 import { shownPlayground } from "../../../tools/lesson-engine/playground/venue.ts";
 import { searchStates } from "../../../tools/searches/explore-search.ts";
 import { pulseStop, pulseWords } from "../../../tools/searches/pulse.ts";
 import { searchRuns } from "../../../tools/searches/run-search.ts";
 import { messageWithLine } from "../../../tools/simulator/engine/exception-text.ts";
-import { placeOfFailure } from "../../../tools/simulator/engine/recorder.ts";
 import { type Prepared, prepare, UsageError, withFaults } from "../../../tools/simulator/index.ts";
 import { answerQuestions } from "../../engine/answer-questions.ts";
 import { exerciseIn } from "../../engine/exercises.ts";
@@ -52,13 +50,6 @@ const once = <Value>(make: () => Value): (() => Value) => {
   };
 };
 
-/** A teacher's exercise may have bugs. The course's are tested, so if one throws, the cause is a value from the hand-in. */
-const failureOf = (thrown: unknown, isOwn: boolean): Examined => ({
-  kind: "failure",
-  message: messageWithLine(thrown),
-  isInExercise: isOwn && !(thrown instanceof UsageError) && placeOfFailure(thrown) === undefined,
-});
-
 const answersFor = (
   exercise: Exercise,
   source: HandInCode,
@@ -68,13 +59,7 @@ const answersFor = (
   const pulse = new Int32Array(pulseWords);
   // Each further run, and each attempt to shrink, would loop again.
   const onEndlessLoop = (): void => void pulse.fill(1, pulseStop, pulseStop + 1);
-  const isOwn = exercise !== findExercise(exercise.name);
-  let hasExerciseThrown = false;
-  const onExerciseError = (): void => {
-    hasExerciseThrown = true;
-  };
-  const observer = { onCall, onEndlessLoop, onExerciseError: isOwn ? onExerciseError : undefined };
-  const handIn = once(() => new RunningHandIn(exercise, source, scope, observer));
+  const handIn = once(() => new RunningHandIn(exercise, source, scope, { onCall, onEndlessLoop }));
   const venue = once(() => handInVenue(exercise, handIn().scenario));
   let shown: Prepared | undefined;
   const runs = new RunEngine("page", () => performance.now(), {
@@ -85,7 +70,6 @@ const answersFor = (
     viewsOf: async () => undefined,
   });
   const examine = ({ task }: Questions["examine"]["ask"]): Examined => {
-    hasExerciseThrown = false;
     try {
       const { loaded } = handIn();
       const site = { pulse: pulse.fill(0), note: () => {} };
@@ -94,13 +78,10 @@ const answersFor = (
       // A search that a loop has stopped must not pass, even if the hand-in has caught the error.
       if (pulse[pulseStop] !== 0 && report.verdicts.every(({ verdict }) => verdict !== "violated"))
         throw new UsageError("a step does not end: one of its loops was stopped.");
-      const exception = report.verdicts.find(
-        ({ property, verdict }) => property === thrownId && verdict === "violated",
-      );
-      if (exception === undefined || !hasExerciseThrown) return { kind: "report", report };
-      return { kind: "failure", message: exception.clause!, isInExercise: true };
+      return { kind: "report", report };
     } catch (thrown) {
-      return failureOf(thrown, isOwn);
+      const isOfHandIn = thrown instanceof UsageError || isFailureOfHandIn(thrown);
+      return { kind: "failure", message: messageWithLine(thrown), isOfHandIn };
     }
   };
   return {

@@ -10,7 +10,6 @@ import { type AnyScenario, type Scenario, UsageError } from "../../../tools/simu
 import type { StepHandler } from "../../engine/worker-messages.ts";
 import { type ClosedScope, scriptName } from "./closed-scope.ts";
 import type { HandInCode } from "./sandboxed-worker.ts";
-import { watchExercise } from "./watch-exercise.ts";
 
 /** A page can't pause a worker to see where it loops. So a handler may run its loops only this often. */
 const iterationsMax = 1_000_000;
@@ -22,14 +21,7 @@ interface Observer {
   /** Is called before each handler. */
   onCall(): void;
   onEndlessLoop(): void;
-  /** Is called if one of the exercise's own modules throws. */
-  readonly onExerciseError: (() => void) | undefined;
 }
-
-const watched = (scenario: Scenario, onThrow: Observer["onExerciseError"]): Scenario =>
-  onThrow === undefined
-    ? scenario
-    : { ...scenario, setup: (...args) => watchExercise(scenario.setup(...args), onThrow) };
 
 /** A hand-in as a scenario. As on the command line, its top level runs again before each handler. */
 export class RunningHandIn {
@@ -64,9 +56,8 @@ export class RunningHandIn {
         role,
         withoutVariables(create(role), { rethrown: this.#located, onCall }),
       ]);
-      const scenario = handInScenario(exercise, Object.fromEntries(stacks)) as unknown as Scenario;
       this.loaded = {
-        scenario: watched(scenario, observer.onExerciseError),
+        scenario: handInScenario(exercise, Object.fromEntries(stacks)) as unknown as Scenario,
         replayId,
         file: `${exercise.name}.ts`,
         exploration: { set: {}, boundsOf: (parameters) => selectedTest(exercise, parameters).bounds },

@@ -29,8 +29,10 @@ export interface Verdict {
   readonly exercised: number;
   /** One sentence that describes the violation, or says why the verdict is unknown. */
   readonly clause?: string;
-  /** For a handler that throws or loops: its line, as in `raft.ts:12`, if that is known. */
+  /** For a handler that loops forever: its line, as in `raft.ts:12`, if that is known. */
   readonly place?: string;
+  /** The search grades a hand-in, and a module of the exercise has thrown. */
+  readonly isInExercise?: true;
   /** For a verdict of `unknown`: runs reached the event limit. In a `message storm`, messages filled one, and not timers. */
   readonly cutBy?: "event limit" | "message storm";
   /** For a verdict of `holds`: a note on what the search did not try. */

@@ -16,8 +16,8 @@ import { TraceRecorder } from "./trace-recorder.ts";
 export interface ExploredRun {
   readonly property: string;
   readonly clause: string;
-  /** For a handler that throws: its line, as in `raft.ts:12`, if that is known. */
-  readonly place?: string;
+  /** The run grades a hand-in, and a module of the exercise has thrown. */
+  readonly isInExercise?: true;
   /** The ids of the events that show the violation. */
   readonly faulty: readonly number[];
   readonly trace: Trace;
@@ -74,7 +74,7 @@ export const counterexampleOf = (
   return {
     property,
     clause: violation.clause,
-    ...(violation.place !== undefined && { place: violation.place }),
+    ...(violation.isInExercise && { isInExercise: true }),
     faulty: violation.events,
     trace,
     slice,

@@ -11,7 +11,8 @@ import {
 import type { VolatileImage } from "../../../model/runtime/volatile-image.ts";
 import { type Property, type Prospect, type Report, withNames } from "../../checkers/index.ts";
 import { exceptionClause } from "../../checkers/properties/thrown-id.ts";
-import { type Fault, placeOfException, thrownText } from "../../simulator/index.ts";
+import { type Fault, thrownText } from "../../simulator/index.ts";
+import { isThrownByExercise } from "../../simulator/scenario/graders-modules.ts";
 import type { Exploration } from "../exploration.ts";
 import type { PartitionChange } from "../faults/partitions.ts";
 import type { InitialState } from "../states/initial-states.ts";
@@ -20,6 +21,7 @@ import { withoutIdleSettle } from "../steps/idle-settle.ts";
 import { NodeStep, type StepOptions } from "../steps/node-step.ts";
 import { observedIn } from "../steps/observed-events.ts";
 import { duplicateMode, injectionMode, lossMode, modeCount, partitionMode } from "../steps/step-modes.ts";
+import { checkStep } from "./check-step.ts";
 
 /** What a process holds after the step that handled an event. */
 interface StepState {
@@ -37,7 +39,7 @@ const stepStateOf = (event: number, { node, volatile, durable, frames }: NodeIma
 
 interface RecordedViolation {
   readonly clause: string;
-  readonly place?: string | undefined;
+  readonly isInExercise?: boolean;
   readonly events: readonly number[];
 }
 
@@ -155,17 +157,24 @@ export class TraceRecorder {
     const id = this.#record(kind, node, details ?? this.#detailsOf(event, before));
     const step = new NodeStep(this.#steps, this.#copyOf(before), following(this.#drawsOf(before, atom, outcome)));
     let after = before;
+    let effects: readonly Effect[] = step.effects;
     try {
-      after = withoutIdleSettle(this.#steps, step.run(event));
+      const image = withoutIdleSettle(this.#steps, step.run(event));
+      // If the search can't store an effect, then neither can the trace.
+      effects = [];
+      checkStep(this.#exploration, image, step.effects);
+      effects = step.effects;
+      after = image;
     } catch (thrown) {
       const clause = exceptionClause(this.#nameOf(node), thrownText(thrown));
-      this.violation = { clause, place: placeOfException(thrown), events: [id] };
+      const isInExercise = isThrownByExercise(thrown, this.#exploration.prepared.setup.processes);
+      this.violation = { clause, isInExercise, events: [id] };
     }
     this.#images[node] = after;
     if (after.life === "up") this.states.push(stepStateOf(id, after));
     if (kind === "crash") this.#down.add(node);
     else this.#down.delete(node);
-    this.#recordEffects(node, event, before, after, step.effects, id);
+    this.#recordEffects(node, event, before, after, effects, id);
   }
 
   /** Adds the effects of a step to the trace and passes them to the property in the same order. */

@@ -35,7 +35,11 @@ export const verdictsOf = (
   return [...verdicts, violation(protocol, thrown, 1)];
 };
 
-const violation = ({ id, kind, text }: Judged, { clause, place, events }: ExploredRun, exercised: number): Verdict => ({
+const violation = (
+  { id, kind, text }: Judged,
+  { clause, isInExercise, events }: ExploredRun,
+  exercised: number,
+): Verdict => ({
   property: id,
   kind,
   text,
@@ -43,7 +47,7 @@ const violation = ({ id, kind, text }: Judged, { clause, place, events }: Explor
   strength: { by: "counterexample", events },
   exercised,
   clause,
-  ...(place !== undefined && { place }),
+  ...(isInExercise && { isInExercise }),
 });
 
 const verdictOn = (

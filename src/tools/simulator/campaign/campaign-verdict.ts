@@ -81,7 +81,7 @@ export const verdictOn = (
       clause:
         violation?.clause ??
         "violated in a run that cannot be reproduced: the protocol or the property is not deterministic",
-      ...(violation?.place !== undefined && { place: violation.place }),
+      ...(violation?.isInExercise && { isInExercise: true }),
       replay,
     };
   }

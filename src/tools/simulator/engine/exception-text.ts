@@ -1,4 +1,6 @@
 import { isError, isTypeError } from "../../../model/plain/realm.ts";
+import { isThrownByExercise } from "../scenario/graders-modules.ts";
+import type { Setup } from "../scenario/scenario.ts";
 
 /**
  * Matches the errors for mutating a frozen value: the engine's, and the one that `freeze` throws for a Map or a Set.
@@ -39,8 +41,13 @@ const changeAfterSending = "what was sent, written or indicated must not change;
 const isChangeAfterSending = (thrown: unknown): boolean => isTypeError(thrown) && frozenChange.test(thrown.message);
 
 /** The line of user code that threw an exception, as `file.ts:12`. */
-export const placeOfException = (thrown: unknown): string | undefined =>
-  (isError(thrown) && sourceLineOf(thrown.stack ?? "")) || undefined;
+export const placeOfException = (thrown: unknown): string | undefined => {
+  if (!isError(thrown)) return undefined;
+  const { stack = "", message } = thrown;
+  // The stack begins with the message, which may quote another stack.
+  const frames = String(message).includes("\n") ? stack.replace(message, "") : stack;
+  return sourceLineOf(frames) || undefined;
+};
 
 /** The message of an exception, with the line of user code that threw it. */
 export const messageWithLine = (thrown: unknown): string => {
@@ -57,16 +64,13 @@ export const thrownText = (thrown: unknown): string => {
 
 /** What is known of an exception from a handler, beside its text. */
 export interface ExceptionFacts {
-  /** The line of user code that threw, as `file.ts:12`. */
-  readonly place?: string;
+  /** The run grades a hand-in, and a module of the exercise has thrown. */
+  readonly isInExercise?: true;
   /** The handler has changed a value that it had sent, written or indicated. */
   readonly isChangeAfterSending?: true;
 }
 
-export const factsOfException = (thrown: unknown): ExceptionFacts => {
-  const place = placeOfException(thrown);
-  return {
-    ...(place !== undefined && { place }),
-    ...(isChangeAfterSending(thrown) && { isChangeAfterSending: true }),
-  };
-};
+export const factsOfException = (thrown: unknown, processes: Setup["processes"]): ExceptionFacts => ({
+  ...(isThrownByExercise(thrown, processes) && { isInExercise: true }),
+  ...(isChangeAfterSending(thrown) && { isChangeAfterSending: true }),
+});

@@ -64,6 +64,8 @@ export class StepRunner {
   #reportException(node: SimulatedNode, thrown: unknown): void {
     if (thrown instanceof PropertyError || thrown instanceof AgendaFullError) throw thrown;
     if (node.behaviour !== null || node.hasStorageFailed) return;
-    this.#world.recorder.fail(thrownId, exceptionClause(node.name, thrownText(thrown)), factsOfException(thrown));
+    const { recorder, input } = this.#world;
+    const facts = factsOfException(thrown, input.setup.processes);
+    recorder.fail(thrownId, exceptionClause(node.name, thrownText(thrown)), facts);
   }
 }

@@ -1,5 +1,6 @@
 import type { AnyBound } from "../../../model/index.ts";
 import { modulesOf } from "../../../model/runtime/program.ts";
+import { throwerOf } from "../../../model/runtime/thrower.ts";
 
 const handedIn = new WeakSet<object>();
 
@@ -21,3 +22,15 @@ export const gradersModules = (stacks: readonly AnyBound[]): readonly ReadonlySe
   const isGraders = ({ module }: { readonly module: object }): boolean => hasHandIn && !handedIn.has(module);
   return all.map((modules) => new Set(modules.filter(isGraders).map(({ path }) => path)));
 };
+
+/** Whether one of a student's modules has caused an exception. */
+export const isThrownByHandIn = (thrown: unknown): boolean => {
+  const thrower = throwerOf(thrown);
+  return thrower !== undefined && handedIn.has(thrower);
+};
+
+/** Whether a module has caused an exception that the exercise has put around, below or beside a hand-in. */
+export const isThrownByExercise = (thrown: unknown, processes: readonly { readonly stack: AnyBound }[]): boolean =>
+  throwerOf(thrown) !== undefined &&
+  !isThrownByHandIn(thrown) &&
+  processes.some(({ stack }) => modulesOf(stack).some(({ module }) => handedIn.has(module)));

@@ -103,7 +103,7 @@ export const fileExaminer = (grading: GradingWithParts, pool: WorkerPool): Exami
   searchSeeds: (task) => searchSeeds(task, grading, pool),
   searchStates: (task) => searchStates(task, grading),
   resultOfError,
-  isInExercise: (place) => isInExercise(place, grading.parts, grading.exercise),
+  isInExercise: (verdict) => isInExercise(verdict, grading.parts, grading.exercise),
   demonstrate,
   explain: (evidence, trial) => explain(evidence, trial, grading, pool),
 });

@@ -122,7 +122,7 @@ const shown = (exercise: Exercise, isOwn: boolean, known: readonly Titled[], gui
   const { name, title, starter, roles, tests } = exercise;
   const lesson = known.find(({ id }) => id === exercise.lesson);
   return {
-    ...{ name, title, starter, roles, tests },
+    ...{ name, title, isOwn, starter, roles, tests },
     lesson: lesson && { id: lesson.id, title: lesson.title },
     ...textsOf(exercise, isOwn),
     guide,
