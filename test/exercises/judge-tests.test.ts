@@ -134,6 +134,14 @@ describe("the exhaustive test", () => {
     expect(lineOf(await judgeTest(trialOf(report, { test })))).toMatch(line);
   });
 
+  it("names a liveness property that it has not searched, but no other", async () => {
+    const undecidedAfter = (property: string, states: number) =>
+      verdictOf({ property, kind: "liveness", verdict: "unknown", clause: "why", strength: { by: "budget", states } });
+    const verdicts = [undecidedAfter("Skipped", 0), undecidedAfter("Searched", 7)];
+    const { notTried } = await judgeTest(trialOf({ verdicts }, { test }));
+    expect(notTried).toBe("Skipped: why; liveness in runs that never end");
+  });
+
   it("tries orders of up to 50 events, with the test's timeouts", async () => {
     const tasks: object[] = [];
     const examiner = examinerOf((task) => {

@@ -87,6 +87,8 @@ export const passed = (summary: string, notes: readonly string[]): Judged => ({
 /** Faults that the runs lacked are the same for all properties, so their note names none. */
 const lacksOnlyFaults = ({ strength, exercised }: Verdict): boolean => strength.by === "seeds" && exercised > 0;
 
+const isUnsearched = (strength: Verdict["strength"]): boolean => strength.by === "budget" && strength.states === 0;
+
 const noteOf = (verdict: Verdict): string | undefined => {
   if (verdict.verdict !== "unknown") return verdict.notTried;
   return lacksOnlyFaults(verdict) ? verdict.clause : verdictText(verdict);
@@ -190,9 +192,10 @@ const exhaustiveResult = async (trial: Trial): Promise<Judged> => {
   const failed = await failureIn(report, { kind: "states", timeouts }, trial);
   if (failed !== undefined) return failed;
   if (report.cut === "time") return { outcome: "unknown", summary: report.verdicts[0]?.clause ?? "out of time" };
-  const safety = report.verdicts.filter(({ kind }) => kind === "safety");
+  // One note covers the liveness properties that were searched.
+  const noted = report.verdicts.filter(({ kind, strength }) => kind === "safety" || isUnsearched(strength));
   const unsent = report.model?.network === "reliable" ? [lostWithSenderText] : [];
-  const notes = [...notesOf(safety), "liveness in runs that never end", ...unsent];
+  const notes = [...notesOf(noted), "liveness in runs that never end", ...unsent];
   return passed(coverageText(report, timeouts), notes);
 };
 

@@ -248,8 +248,9 @@ describe("a liveness property that reports a violation itself", () => {
     },
   );
 
-  it("is undecided if it has `end`, which runs before a run is over", () => {
+  it.each([{}, { timeoutsMax: 3 }])("is undecided if only its `end` reports, with the options %o", (options) => {
     const end: AnyProperty["end"] = (_s, _prospect, report) => report.violated("not done");
-    expect(reporting({ end }, {})).toMatch(/^unknown: .*use `pending` instead/);
+    expect(reporting({ end }, options)).toMatch(/^unknown: its `end` reports a violation/);
+    for (const kind of ["boot", "indication"]) expect(reporting({ ...at(kind), end }, options)).toBe("violated: wrong");
   });
 });

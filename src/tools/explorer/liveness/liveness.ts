@@ -20,6 +20,8 @@ export const fairnessText: string =
   "arrives. A lossy network delivers a message again and again if it is sent again and again, else perhaps never. No " +
   "process has to recover or to lie";
 
+const endText = "its `end` reports a violation, perhaps of a run that is not over: use `pending`, or a safety property";
+
 /** Why the property cannot be checked at all, or null. */
 const unsupportedReasonOf = ({ monitor }: Exploration, { pending, inspect }: AnyProperty): string | null => {
   if (pending === undefined) return "the property does not say what is pending";
@@ -48,7 +50,21 @@ const obstacleOf = ({ resolved, workloads, prepared }: Exploration): string | nu
  *
  * Symmetry and partial-order reduction are not used, because they do not preserve per-process fairness.
  */
-export const decideLiveness = (prepared: Prepared, options: ExploreOptions, property: AnyProperty): LivenessFinding => {
+export const decideLiveness = (prepared: Prepared, options: ExploreOptions, given: AnyProperty): LivenessFinding => {
+  // The monitor calls `end` after every step, but for a liveness property a run is not over then.
+  let hasEndReported = false;
+  const violated = (): void => {
+    hasEndReported = true;
+  };
+  const end: AnyProperty["end"] = (s, prospect, report) => given.end!(s, prospect, { ...report, violated });
+  const property = given.end === undefined ? given : { ...given, end };
+  const properties = prepared.setup.properties.map((one) => (one === given ? property : one));
+  const found = searchRuns({ ...prepared, setup: { ...prepared.setup, properties } }, options, property);
+  if (found.run !== undefined || !hasEndReported) return found;
+  return { ...found, verdict: unknownVerdict(given, endText, 0, found.verdict.exercised) };
+};
+
+const searchRuns = (prepared: Prepared, options: ExploreOptions, property: AnyProperty): LivenessFinding => {
   const { symmetry: _none, ...rest } = options;
   const exploration = createExploration(prepared, rest, [property]);
   const unsupported = unsupportedReasonOf(exploration, property);
@@ -72,7 +88,7 @@ const decideOnGraph = (prepared: Prepared, options: ExploreOptions, property: An
   const finite = finiteCounterexample(searched);
   if (finite !== null) return finite;
   const { cut } = searched.search;
-  if (searched.interruption !== undefined) return undecided(searched, searched.interruption);
+  if (searched.hasThrown) return undecided(searched, "a process throws, so the rest of its run is unknown");
   if (local.refusal !== null) return undecided(searched, local.refusal);
   if (monitor.readsTime(0)) return undecided(searched, readsTimeText);
   if (cut !== null) return undecided(searched, `the search is incomplete, and liveness needs every state: ${cut}`);

@@ -23,8 +23,7 @@ export interface QuiescenceSearch extends LivenessSearch {
   readonly quiescence: Quiescence;
   /** The first run in which the property itself has called `report.violated`. */
   readonly reported: Schedule | undefined;
-  /** Why the search has not followed every run, if a step has thrown or the property's `end` has reported something. */
-  readonly interruption: string | undefined;
+  readonly hasThrown: boolean;
 }
 
 interface Schedule {
@@ -33,8 +32,7 @@ interface Schedule {
   readonly steps: readonly SearchStep[];
 }
 
-const throwsText = "a process throws, so the rest of its run is unknown";
-const endText = "the property reports a violation, but its `end` runs after every step here: use `pending` instead";
+const isReport = (found: readonly Violation[]): boolean => found.some(({ property }) => property === 0);
 
 /** Searches until it finds a quiescent state with a pending obligation, or runs out of states or budget. */
 export const searchForQuiescence = (
@@ -50,17 +48,15 @@ export const searchForQuiescence = (
   // not drop messages forever, so a quiescent state would prove nothing.
   const mayQuiesce = prepared.model.timing === "asynchronous" || network !== "set";
   const endsAt = mayQuiesce ? (state: Int32Array): boolean => quiescence.look(state) : null;
-  const isReport = (found: readonly Violation[]): boolean =>
-    property.end === undefined && found.some((one) => one.property === 0);
   let reported: Schedule | undefined;
-  let interruption: string | undefined;
+  let hasThrown = false;
   const onViolation: SearchInput["onViolation"] = (found, parent, event, choice) => {
     if (isReport(found)) {
       const { start, steps } = search.paths.to(parent);
       reported ??= { start, steps: [...steps, [event, choice]] };
       return true;
     }
-    interruption ??= found.some((one) => one.property < 0) ? throwsText : endText;
+    hasThrown = true;
     // A graph with gaps decides nothing, but a quiescent state may still be found.
     return more.edges !== undefined;
   };
@@ -74,7 +70,7 @@ export const searchForQuiescence = (
   }
   search.run();
   const code = options.code ?? "unknown";
-  return { exploration, search, origins, property, code, quiescence, reported, interruption };
+  return { exploration, search, origins, property, code, quiescence, reported, hasThrown };
 };
 
 /**
