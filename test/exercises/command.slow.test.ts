@@ -269,11 +269,12 @@ it("leaves a test undecided if a teacher's code throws, but fails a hand-in that
 
 it("blames the module that threw, whatever its stack trace says", () => {
   const cwd = join(folder, "blame");
-  const own = `import { defineExercise, findExercise, stack } from "quorate";
+  const own = `import { defineExercise, findExercise, network, stack } from "quorate";
     const usual = findExercise("reliable-broadcast");
     const client = (start) => ({ name: "client", source: "", init: () => ({}), start, upon: { request: { broadcast() {} } } });
-    const around = (module) => (setup) => ({
-      ...setup, processes: setup.processes.map((one) => ({ ...one, stack: stack(module, { below: one.stack }) })),
+    const sender = { ...client((_s, io) => io.links.send(99, "hello")), upon: { ...client().upon, links: { deliver() {} } } };
+    const around = (module, ports) => (setup) => ({
+      ...setup, processes: setup.processes.map((one) => ({ ...one, stack: stack(module, { ...ports, below: one.stack }) })),
     });
     const test = (name, start, like = usual.tests[0]) => ({ ...like, name, needs: [], setup: around(client(start)) });
     const exhaustive = usual.tests.find(({ stage }) => stage === "exhaustive");
@@ -283,6 +284,8 @@ it("blames the module that threw, whatever its stack trace says", () => {
       test("string", () => { throw "to do"; }),
       test("state", (s) => { s.kept = () => {}; }),
       { ...usual.tests[0], name: "request", setup: around({ ...client(), upon: { request: {} } }) },
+      { ...usual.tests[0], name: "receiver", setup: around(sender, { links: network() }) },
+      { ...exhaustive, name: "exhaustive-receiver", needs: [], setup: around(sender, { links: network() }) },
       test("exhaustive", () => { throw "to do"; }, exhaustive),
       test("exhaustive-state", (s) => { s.kept = () => {}; }, exhaustive),
     ] });`;
@@ -291,6 +294,7 @@ it("blames the module that threw, whatever its stack trace says", () => {
   const mistakes = {
     "own.ts": `${handler} throw new Error("bad\\n    at other (other.ts:3:1)");`,
     "using.ts": `${handler} using five = 5;`,
+    "string.ts": `${handler} io.links.send("1", text);`,
     "async.ts": `async ${handler}`,
   };
   writeHandIn(join(cwd, "teacher"), "own.ts", own);
@@ -301,8 +305,8 @@ it("blames the module that threw, whatever its stack trace says", () => {
   const { stdout, stderr } = quorate(args, { cwd });
   expect(stderr).toBe("");
   const { handIns } = JSON.parse(stdout);
-  const tests = ["failed", ...Array(6).fill("undecided")].map((result) => ({ result }));
-  expect(handIns).toMatchObject([{ tests }, { tests }, { tests }, { result: "failed" }]);
+  const tests = ["failed", ...Array(8).fill("undecided")].map((result) => ({ result }));
+  expect(handIns).toMatchObject([...Array(4).fill({ tests }), { result: "failed" }]);
   expect(JSON.stringify(handIns)).not.toContain("(other.ts:3)");
 });
 

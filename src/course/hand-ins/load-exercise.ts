@@ -1,4 +1,5 @@
 import { runInNewContext } from "node:vm";
+import { isMainThread } from "node:worker_threads";
 import { nearest, quoteBack } from "../../model/text/nearest.ts";
 import { usage } from "../../tools/errors/cli-error.ts";
 import { importExports } from "../../tools/user-files/import-user-file.ts";
@@ -20,12 +21,14 @@ const exerciseNamed = (name: string): Exercise => {
   throw usage(`there is no exercise ${quoteBack(name)}.${hint} \`quorate exercise\` lists them.`);
 };
 
-/** The start of one run takes milliseconds. No watchdog guards it, since it is not in a worker. */
+/** The start of one run takes milliseconds. The command loads an exercise before any worker with a watchdog does. */
 const checkSecondsMax = 10;
 
 const withinTime = (check: () => void): void => {
+  if (!isMainThread) return check();
   try {
-    runInNewContext("check()", { check }, { timeout: 1_000 * checkSecondsMax });
+    // With this name, a message doesn't take the script for the teacher's line.
+    runInNewContext("check()", { check }, { timeout: 1_000 * checkSecondsMax, filename: "node:check" });
   } catch (thrown) {
     if ((thrown as NodeJS.ErrnoException | undefined)?.code !== "ERR_SCRIPT_EXECUTION_TIMEOUT") throw thrown;
     throw new Error(`a run did not start within ${checkSecondsMax} s; look for an endless loop in your code`);

@@ -6,6 +6,7 @@ import { makeDisk } from "./instance-disk.ts";
 import { makeTimers } from "./instance-timers.ts";
 import type { MachineContext } from "./machine-context.ts";
 import type { Handler } from "./step-queue.ts";
+import { thrownBy } from "./thrower.ts";
 
 type Call = (a?: unknown, b?: unknown, c?: unknown, d?: unknown, e?: unknown) => void;
 
@@ -105,10 +106,10 @@ const deliverTo = (
 ): void => {
   if (user.module.passesOn !== undefined) return (user.io as { readonly up: Calls }).up[name]!(key, ...args);
   const handler = user.module.upon[port]?.[name] as Handler | undefined;
-  if (handler === undefined)
-    throw new AssertionError(
-      `${from.module.name} indicates ${name}, but ${user.module.name} has no handler for it on its port ${port}`,
-    );
+  if (handler === undefined) {
+    const text = `${from.module.name} indicates ${name}, but ${user.module.name} has no handler for it on its port ${port}`;
+    throw thrownBy(new AssertionError(text), from.module, user.module);
+  }
   machine.touched(user);
   if (key === null) machine.queue.push(handler, user, null, ...args);
   else machine.queue.push(handler, user, null, key, ...args);

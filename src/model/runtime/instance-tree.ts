@@ -134,7 +134,7 @@ export class InstanceTree {
     try {
       return this.#buildModule(blueprint, path, scope, group, shared);
     } catch (thrown) {
-      throw thrownBy(blueprint.module, thrown);
+      throw thrownBy(thrown, blueprint.module);
     }
   }
 

@@ -98,7 +98,7 @@ export class NodeMachine {
     // Not `assert`: building its message would take longer than the request.
     if (request === undefined) {
       const known = Object.keys(requests).join(", ");
-      throw thrownBy(module, new AssertionError(`${module.name} has no request ${name}; it has ${known}`));
+      throw thrownBy(new AssertionError(`${module.name} has no request ${name}; it has ${known}`), module);
     }
     request(...args);
     this.#step();
@@ -160,7 +160,7 @@ export class NodeMachine {
       try {
         look(instance.path, instance.state);
       } catch (thrown) {
-        throw thrownBy(instance.module, thrown);
+        throw thrownBy(thrown, instance.module);
       }
     }
   }

@@ -111,7 +111,7 @@ export class StepQueue {
       this.#check(handler(instance.state, instance.io, a, b, c, d, e), handler, instance, a, b, c);
       this.#follow(instance);
     } catch (thrown) {
-      throw thrownBy(instance.module, thrown);
+      throw thrownBy(thrown, instance.module);
     }
   }
 

@@ -358,8 +358,12 @@ describe("scenarios of the lab, exhaustively", () => {
     expect(counterexamples.get("protocol")!.clause).toBe("process p1 throws: boom");
   });
 
-  it.each<[string, (s: object, io: { links: Links<unknown>["requests"] }) => void, string]>([
+  it.each<
+    [string, (s: object, io: { links: Links<unknown>["requests"]; up: { done(value: unknown): void } }) => void, string]
+  >([
     ["a receiver that doesn't exist", (_s, io) => io.links.send(1, "hello"), "it sends to process 1"],
+    ["a string as the receiver", (_s, io) => io.links.send("0" as never, "hello"), "which is a string"],
+    ["a function in an indication", (_s, io) => io.up.done(() => {}), "done[0]: a function is not plain data"],
     ["NaN in a message", (_s, io) => io.links.send(0, Number.NaN), "NaN is not plain data"],
     ["Infinity in the state", (s) => void Object.assign(s, { least: Infinity }), "s.least: Infinity is not plain data"],
   ])("reports %s as a violation too", (_what, handler, text) => {

@@ -21,7 +21,6 @@ import { withoutIdleSettle } from "../steps/idle-settle.ts";
 import { NodeStep, type StepOptions } from "../steps/node-step.ts";
 import { observedIn } from "../steps/observed-events.ts";
 import { duplicateMode, injectionMode, lossMode, modeCount, partitionMode } from "../steps/step-modes.ts";
-import { checkStep } from "./check-step.ts";
 
 /** What a process holds after the step that handled an event. */
 interface StepState {
@@ -156,13 +155,14 @@ export class TraceRecorder {
     const kind = kindOf(event);
     const id = this.#record(kind, node, details ?? this.#detailsOf(event, before));
     const step = new NodeStep(this.#steps, this.#copyOf(before), following(this.#drawsOf(before, atom, outcome)));
+    const { local } = this.#exploration;
     let after = before;
     let effects: readonly Effect[] = step.effects;
     try {
       const image = withoutIdleSettle(this.#steps, step.run(event));
       // If the search can't store an effect, then neither can the trace.
       effects = [];
-      checkStep(this.#exploration, image, step.effects);
+      local.store({ state: local.stateOf(before), before, event, after: image, effects: step.effects });
       effects = step.effects;
       after = image;
     } catch (thrown) {

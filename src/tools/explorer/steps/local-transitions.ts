@@ -1,15 +1,19 @@
-import { type Choices, type NodeId, Odometer, observing } from "../../../model/index.ts";
+import { type Choices, encode, type NodeId, Odometer, observing } from "../../../model/index.ts";
+import { senderOf } from "../../../model/runtime/sender.ts";
+import { thrownBy } from "../../../model/runtime/thrower.ts";
+import { unknownReceiverText } from "../../simulator/engine/exception-text.ts";
 import { thrownText } from "../../simulator/index.ts";
 import { spendCrash, spendTimeout } from "../faults/budgets.ts";
 import type { Observed } from "../properties/monitor.ts";
 import type { Atoms } from "../states/atoms.ts";
 import { IntBuffer } from "../states/int-buffer.ts";
-import type { CarriedMessage, NodeEvent, NodeImage } from "../states/node-image.ts";
+import type { CarriedMessage, Effect, NodeEvent, NodeImage } from "../states/node-image.ts";
 import { PairTable } from "../states/pair-table.ts";
 import { withoutIdleSettle } from "./idle-settle.ts";
 import { localEvents } from "./local-events.ts";
 import { NoClock, NodeStep, type StepOptions } from "./node-step.ts";
 import { observedIn } from "./observed-events.ts";
+import { stateErrorOf } from "./state-error.ts";
 
 const costOf = ({ kind }: NodeEvent): number => (kind === "crash" ? spendCrash : kind === "timer" ? spendTimeout : 0);
 
@@ -21,6 +25,15 @@ interface Outcome {
   readonly thrown: number;
   readonly draws: readonly number[];
   readonly topActed?: boolean;
+}
+
+/** A step that has run. `state` is the atom of `before`. */
+interface TakenStep {
+  readonly state: number;
+  readonly before: NodeImage;
+  readonly event: NodeEvent;
+  readonly after: NodeImage;
+  readonly effects: readonly Effect[];
 }
 
 /** Which local steps a search includes, and what it observes of them. */
@@ -324,18 +337,10 @@ export class LocalTransitions {
     const step = new NodeStep(this.#options, before, choices);
     this.calls++;
     try {
-      const viewsBefore = this.#viewsOf(state);
       const after = withoutIdleSettle(this.#options, step.run(event));
       if (!this.#scope.isWithin(after)) return "beyond";
-      const to = this.stateOf(after);
-      const happened = observedIn(event, before, after, step.effects, this.#options, this.#scope.observes);
-      const changed = this.#scope.views?.between(viewsBefore, this.#viewsOf(to), after) ?? [];
-      const seen = changed.length === 0 ? happened : [...happened, ...changed];
-      const sends = step.effects.flatMap((each) => (each.kind === "send" ? [this.messageOf(each.message)] : []));
       return {
-        to,
-        sends,
-        observed: seen.length === 0 ? 0 : this.atoms.idOf("observed", seen),
+        ...this.store({ state, before, event, after, effects: step.effects }),
         thrown: 0,
         topActed: step.topActed,
       };
@@ -345,6 +350,34 @@ export class LocalTransitions {
         return null;
       }
       return { to: state, sends: [], observed: 0, thrown: this.errors.push(thrownText(thrown)) };
+    }
+  }
+
+  /** Interns what a step has produced. Throws for a value that is not plain data, and for an unknown receiver. */
+  store({ state, before, event, after, effects }: TakenStep): Pick<Outcome, "to" | "sends" | "observed"> {
+    const to = this.#storeState(after);
+    // A simulated run refuses such an indication even if no property observes it.
+    for (const effect of effects) if (effect.kind === "answer") encode(effect.args, effect.name);
+    const happened = observedIn(event, before, after, effects, this.#options, this.#scope.observes);
+    const changed = this.#scope.views?.between(this.#viewsOf(state), this.#viewsOf(to), after) ?? [];
+    const seen = changed.length === 0 ? happened : [...happened, ...changed];
+    const sends = effects.flatMap((each) => (each.kind === "send" ? [this.#storeMessage(each.message)] : []));
+    return { to, sends, observed: seen.length === 0 ? 0 : this.atoms.idOf("observed", seen) };
+  }
+
+  #storeState(image: NodeImage): number {
+    try {
+      return this.stateOf(image);
+    } catch (thrown) {
+      throw stateErrorOf(this.#options.programs[image.node]!, image) ?? thrown;
+    }
+  }
+
+  #storeMessage(message: CarriedMessage): number {
+    try {
+      return this.messageOf(message);
+    } catch (thrown) {
+      throw thrownBy(thrown, senderOf(this.#options.programs[message.from]!, message.channel));
     }
   }
 
@@ -377,8 +410,9 @@ export class LocalTransitions {
   /** The atom of a message. */
   messageOf(message: CarriedMessage): number {
     const { from, to } = message;
-    if (this.#options.programs[to] === undefined)
-      throw new Error(`it sends to process ${to}, and the last one is ${this.#options.programs.length - 1}`);
+    const { programs } = this.#options;
+    if (typeof to !== "number" || programs[to] === undefined)
+      throw new Error(`it ${unknownReceiverText(to, programs.length)}`);
     const id = this.atoms.idOf("message", message);
     put(this.sender, id, from + 1);
     put(this.receiver, id, to + 1);

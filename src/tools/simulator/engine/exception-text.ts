@@ -62,6 +62,12 @@ export const thrownText = (thrown: unknown): string => {
   return isChangeAfterSending(thrown) ? `${text}: ${changeAfterSending}` : text;
 };
 
+/** What a process does wrong if `to` is not one of `count` processes. `for … in` and `Object.keys` give strings. */
+export const unknownReceiverText = (to: unknown, count: number): string =>
+  typeof to === "string"
+    ? `sends to ${JSON.stringify(to)}, which is a string and not the number of a process`
+    : `sends to process ${to}, and the last one is ${count - 1}`;
+
 /** What is known of an exception from a handler, beside its text. */
 export interface ExceptionFacts {
   /** The run grades a hand-in, and a module of the exercise has thrown. */

@@ -1,8 +1,12 @@
 import type { Message, Output } from "../../../model/index.ts";
+import { programOf } from "../../../model/runtime/program.ts";
+import { senderOf } from "../../../model/runtime/sender.ts";
+import { thrownBy } from "../../../model/runtime/thrower.ts";
 import { thrownId } from "../../checkers/properties/thrown-id.ts";
 import type { FaultInjector } from "../faults/fault-injector.ts";
 import type { SimulatedNetwork } from "../network/simulated-network.ts";
 import type { CallScheduler } from "./call-scheduler.ts";
+import { factsOfException, unknownReceiverText } from "./exception-text.ts";
 import type { SimulatedNode } from "./simulated-node.ts";
 import type { World } from "./world.ts";
 
@@ -65,7 +69,8 @@ export class OutputRouter {
 
   #send(node: SimulatedNode, message: Message): void {
     this.#world.rounds?.produced(message);
-    if (this.#world.nodes[message.to] === undefined) this.#reportUnknownReceiver(node, message);
+    const hasReceiver = typeof message.to === "number" && this.#world.nodes[message.to] !== undefined;
+    if (!hasReceiver) this.#reportUnknownReceiver(node, message);
     else if (this.#intercepted !== null && message.to !== node.id) this.#intercepted.push(message);
     else this.#network.transmit(node, message);
   }
@@ -74,10 +79,13 @@ export class OutputRouter {
    * Records a violation for a message to a process that does not exist. It does not throw, because a message that
    * waited for a disk sync is sent outside any protocol handler.
    */
-  #reportUnknownReceiver({ name, behaviour }: SimulatedNode, { to }: Message): void {
-    const { nodes, recorder } = this.#world;
-    if (behaviour === null)
-      recorder.fail(thrownId, `process ${name} sends to process ${to}, and the last one is ${nodes.length - 1}`);
+  #reportUnknownReceiver({ id, name, behaviour }: SimulatedNode, { to, channel }: Message): void {
+    if (behaviour !== null) return;
+    const { nodes, recorder, input, channels } = this.#world;
+    const { processes } = input.setup;
+    const error = new Error(`process ${name} ${unknownReceiverText(to, nodes.length)}`);
+    thrownBy(error, senderOf(programOf(processes[id]!.stack, channels), channel));
+    recorder.fail(thrownId, error.message, factsOfException(error, processes));
   }
 
   #indicate(node: SimulatedNode, name: string, args: readonly unknown[]): void {

@@ -1,6 +1,6 @@
 import type { AnyBound } from "../../../model/index.ts";
 import { modulesOf } from "../../../model/runtime/program.ts";
-import { throwerOf } from "../../../model/runtime/thrower.ts";
+import { causesOf } from "../../../model/runtime/thrower.ts";
 
 const handedIn = new WeakSet<object>();
 
@@ -23,14 +23,11 @@ export const gradersModules = (stacks: readonly AnyBound[]): readonly ReadonlySe
   return all.map((modules) => new Set(modules.filter(isGraders).map(({ path }) => path)));
 };
 
-/** Whether one of a student's modules has caused an exception. */
-export const isThrownByHandIn = (thrown: unknown): boolean => {
-  const thrower = throwerOf(thrown);
-  return thrower !== undefined && handedIn.has(thrower);
-};
+/** Whether one of a student's modules has caused an exception, alone or with a module that it doesn't fit. */
+export const isThrownByHandIn = (thrown: unknown): boolean => causesOf(thrown).some(isHandedIn);
 
-/** Whether a module has caused an exception that the exercise has put around, below or beside a hand-in. */
+/** Whether an exception comes only from modules that the exercise has put around, below or beside a hand-in. */
 export const isThrownByExercise = (thrown: unknown, processes: readonly { readonly stack: AnyBound }[]): boolean =>
-  throwerOf(thrown) !== undefined &&
+  causesOf(thrown).length > 0 &&
   !isThrownByHandIn(thrown) &&
   processes.some(({ stack }) => modulesOf(stack).some(({ module }) => handedIn.has(module)));
