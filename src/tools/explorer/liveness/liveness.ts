@@ -50,18 +50,18 @@ const obstacleOf = ({ resolved, workloads, prepared }: Exploration): string | nu
  *
  * Symmetry and partial-order reduction are not used, because they do not preserve per-process fairness.
  */
-export const decideLiveness = (prepared: Prepared, options: ExploreOptions, given: AnyProperty): LivenessFinding => {
+export const decideLiveness = (prepared: Prepared, options: ExploreOptions, property: AnyProperty): LivenessFinding => {
   // The monitor calls `end` after every step, but for a liveness property a run is not over then.
   let hasEndReported = false;
   const violated = (): void => {
     hasEndReported = true;
   };
-  const end: AnyProperty["end"] = (s, prospect, report) => given.end!(s, prospect, { ...report, violated });
-  const property = given.end === undefined ? given : { ...given, end };
-  const properties = prepared.setup.properties.map((one) => (one === given ? property : one));
-  const found = searchRuns({ ...prepared, setup: { ...prepared.setup, properties } }, options, property);
+  const end: AnyProperty["end"] = (s, prospect, report) => property.end!(s, prospect, { ...report, violated });
+  const muted = property.end === undefined ? property : { ...property, end };
+  const properties = prepared.setup.properties.map((one) => (one === property ? muted : one));
+  const found = searchRuns({ ...prepared, setup: { ...prepared.setup, properties } }, options, muted);
   if (found.run !== undefined || !hasEndReported) return found;
-  return { ...found, verdict: unknownVerdict(given, endText, 0, found.verdict.exercised) };
+  return { ...found, verdict: unknownVerdict(property, endText, 0, found.verdict.exercised) };
 };
 
 const searchRuns = (prepared: Prepared, options: ExploreOptions, property: AnyProperty): LivenessFinding => {
