@@ -309,18 +309,29 @@ export class ListAppendDependencies {
     if (label === wr) {
       return `T${to} observed T${from}'s append of ${this.#observed(from, to, keyIndex)} to key ${key.name}`;
     }
-    const appended = describe(this.#valueBy(to, keyIndex));
+    const value = this.#valuesBy(to, keyIndex).at(-1);
+    const appended = describe(value);
     if (label === rw) return `T${from} did not observe T${to}'s append of ${appended} to key ${key.name}`;
-    return `T${to} appended ${appended} to key ${key.name} after T${from} appended ${describe(this.#valueBy(from, keyIndex))}`;
+    // The appends of two transactions may alternate.
+    const earlier = this.#valuesBy(from, keyIndex).findLast(
+      (one) => this.#placeOf(key, one) < this.#placeOf(key, value),
+    );
+    const before = describe(earlier ?? this.#valuesBy(from, keyIndex).at(-1));
+    return `T${to} appended ${appended} to key ${key.name} after T${from} appended ${before}`;
   }
 
-  /** The last value that a transaction appended to a key. */
-  #valueBy(transaction: number, keyIndex: number): TransactionValue | undefined {
+  /** The values that a transaction appended to a key. */
+  #valuesBy(transaction: number, keyIndex: number): readonly TransactionValue[] {
     const { name } = this.#index.keys[keyIndex]!;
-    const own = this.#index.transactions[transaction]!.operations.filter(
-      ({ kind, key }) => kind === "append" && key === name,
-    );
-    return own.at(-1)?.value as TransactionValue | undefined;
+    const { operations } = this.#index.transactions[transaction]!;
+    const own = operations.filter(({ kind, key }) => kind === "append" && key === name);
+    return own.map(({ value }) => value as TransactionValue);
+  }
+
+  /** A value that was never read comes after all others. */
+  #placeOf({ longest }: ListKey, value: TransactionValue | undefined): number {
+    const place = longest.indexOf(value as TransactionValue);
+    return place < 0 ? Number.POSITIVE_INFINITY : place;
   }
 
   #observed(from: number, to: number, keyIndex: number): string {

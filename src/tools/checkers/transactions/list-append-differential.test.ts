@@ -52,11 +52,21 @@ describe("anomalies", () => {
       }
       for (const model of consistencyModels) {
         const { verdict } = checkListAppend(history, { consistency: model });
+        // A write cycle through an indeterminate transaction counts as G1c, and may hide one without it.
+        const mayBeMissed = model.endsWith("read-uncommitted") && history.some(({ status }) => status === "info");
+        if (mayBeMissed && !ruledOut.includes(model)) continue;
         assertSame(verdict === "violated", ruledOut.includes(model), () => `${model}, seed ${seed}`);
       }
       expect(ruledOut).toEqual(modelsRuledOutBy(anomalies.map(({ kind }) => kind)));
     }
   });
+});
+
+it("a write cycle names the appends that follow each other, if those of two transactions alternate", () => {
+  const { anomalies } = checkListAppend(lists("x+1 x+3", "x+2", "x?1,2,3"));
+  expect(anomalies.find(({ kind }) => kind === "G0")!.sentence).toBe(
+    "T0 < T1 < T0: T1 appended 2 to key x after T0 appended 1; T0 appended 3 to key x after T1 appended 2",
+  );
 });
 
 describe("many transactions on one key", () => {

@@ -127,6 +127,7 @@ const initialOf = (state: string, { model, initial }: Generator): unknown => {
   const value = new Function(
     `return ${state.replace(/^Set\{(.*)\}$/, "[$1]").replace(/^Map\{(?:"\w+" => (.*))?\}$/, "$1")}`,
   )();
+  if (model === "echo") return undefined;
   if (model === "rw-register") return { ...(initial as object), ...value };
   if (model === "bank-total") return value === null ? undefined : { a: value, b: 0 };
   return value?.balances === "unknown" ? undefined : (value?.balances ?? value);
