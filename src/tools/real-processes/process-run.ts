@@ -82,8 +82,8 @@ class ProcessRun {
 
   /**
    * Why the run does not count because the machine was too slow; undefined if it counts. In a synchronous model, any
-   * late step invalidates the run. Partial synchrony allows delays for a while, so a safety violation counts, unless
-   * its property reads the time and may assume when the delays end. Liveness is judged only if the delays did end.
+   * late step invalidates the run. Partial synchrony allows delays for a while, so a safety violation counts, and
+   * liveness is judged if the delays did end. But a property that reads the time may assume when they end.
    */
   #tooSlow({ ended, overdue, violations }: Pick<RunResult, "ended" | "overdue" | "violations">): string | undefined {
     const { broken, unstable, overload } = this.#relay.timing;
@@ -92,8 +92,9 @@ class ProcessRun {
     const unsafe = violations.filter(({ property }) =>
       setup.properties.every(({ id, kind }) => id !== property || kind === "safety"),
     );
-    if (unsafe.length > 0)
-      return unsafe.some(({ property }) => this.#judge.timeReaders.has(property)) ? broken : undefined;
+    const deciding = unsafe.length > 0 ? unsafe : violations;
+    if (broken !== undefined && deciding.some(({ property }) => this.#judge.timeReaders.has(property))) return broken;
+    if (unsafe.length > 0) return undefined;
     // A run with an "eventually always" property always lasts until the liveness timeout.
     const isLong = ended === "patience" && !setup.properties.some(({ lasting }) => lasting);
     return (isLong || overdue.length + violations.length > 0 ? unstable : undefined) ?? overload;

@@ -20,7 +20,7 @@ export const onProcesses = async (...args: readonly string[]) => {
  * Writes a scenario of two processes. Every 20 ms, p0 sends the next number to p1, which stores the highest. p1 indicates its
  * process id and what it has stored when it starts, and each number that it receives.
  */
-export const numbersFile = ({ onNumber = "", timing = "asynchronous", plan = "[]" }): string => {
+export const numbersFile = ({ onNumber = "", timing = "asynchronous", plan = "[]", fields = "" }): string => {
   const path = join(scratchFolder(), "numbers.ts");
   writeFileSync(
     path,
@@ -43,7 +43,7 @@ export const numbersFile = ({ onNumber = "", timing = "asynchronous", plan = "[]
         workload: () => [{ node: 0, calls }],
         faults: { crashes: 0, partitions: 0, pauses: 0, slowNodes: 0, slowDisks: 0 },
         plan: ${plan},
-        properties: [property({ id: "N1", kind: "safety", text: "Events occur.", init: () => null, on: (_s, _e, report) => report.premise() })],
+        properties: [property({ id: "N1", kind: "safety", text: "Events occur.", init: () => null, on: (_s, _e, report) => report.premise(), ${fields} })],
       }),
     });`,
   );

@@ -57,6 +57,19 @@ it("partial synchrony allows a stall, so a violation after it counts", async () 
   expect(report.verdicts.at(-1)!.clause).toContain("process p1 throws: no (numbers.ts:");
 });
 
+it("a stall leaves a liveness property undecided that reads the time", async () => {
+  const onNumber = "if (number === 3) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 100)";
+  const on =
+    'on: (_s, { name, args, at }, report) => { if (name === "got" && args[0] === 8) report.violated("at " + at); }';
+  const file = numbersFile({
+    onNumber,
+    timing: "eventually-synchronous",
+    fields: `kind: "liveness", pending: () => null, ${on}`,
+  });
+  const { status, report } = await onProcesses(file, "--time-scale", "1");
+  expect([status, report.verdicts[0]!.verdict]).toEqual([2, "unknown"]);
+});
+
 it("a handler that exits gives a sentence with its last lines", async () => {
   const { status, report } = await onProcesses(numbersFile({ onNumber: 'console.error("bye"); process.exit(3)' }));
   expect(status).toBe(2);
