@@ -59,12 +59,12 @@ export const decideLiveness = (prepared: Prepared, options: ExploreOptions, prop
   const end: AnyProperty["end"] = (s, prospect, report) => property.end!(s, prospect, { ...report, violated });
   const muted = property.end === undefined ? property : { ...property, end };
   const properties = prepared.setup.properties.map((one) => (one === property ? muted : one));
-  const found = searchRuns({ ...prepared, setup: { ...prepared.setup, properties } }, options, muted);
+  const found = findViolation({ ...prepared, setup: { ...prepared.setup, properties } }, options, muted);
   if (found.run !== undefined || !hasEndReported) return found;
   return { ...found, verdict: unknownVerdict(property, endText, 0, found.verdict.exercised) };
 };
 
-const searchRuns = (prepared: Prepared, options: ExploreOptions, property: AnyProperty): LivenessFinding => {
+const findViolation = (prepared: Prepared, options: ExploreOptions, property: AnyProperty): LivenessFinding => {
   const { symmetry: _none, ...rest } = options;
   const exploration = createExploration(prepared, rest, [property]);
   const unsupported = unsupportedReasonOf(exploration, property);
