@@ -344,6 +344,22 @@ it("a step is saved as an SVG with its caption", async () => {
   expect(await page.locator("parsererror").count()).toBe(0);
 });
 
+it("a link is followed although the old page was about to write its own address", async () => {
+  const page = await open("about:blank");
+  // This listener comes before the page's own. It delays the event, and meanwhile makes the lesson go to another step.
+  await page.addInitScript(`addEventListener("hashchange", (event) => {
+    event.stopImmediatePropagation();
+    dispatchEvent(new KeyboardEvent("keydown", { key: "ArrowLeft" }));
+    window.delayed = new Promise((done) => requestAnimationFrame(() => setTimeout(done, 200)));
+  }, { once: true })`);
+  await page.goto(`${urls.served}#lesson/paxos/play`);
+  await settled(page);
+  await page.goto(`${urls.served}#glossary`);
+  await page.waitForFunction("window.delayed !== undefined");
+  await page.evaluate('delayed.then(() => dispatchEvent(new HashChangeEvent("hashchange")))');
+  expect(await page.title()).toBe("Glossary · quorate");
+});
+
 it.each([
   ["paxxos", 'There is no lesson "paxxos"'],
   ["paxos/99", 'The lesson "paxos" has no step "99"'],

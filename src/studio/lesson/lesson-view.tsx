@@ -7,6 +7,7 @@ import { progress } from "../course/progress.ts";
 import { TermList } from "../course/term-list.tsx";
 import { WithTerms } from "../course/with-terms.tsx";
 import type { LessonMode } from "../page/address.ts";
+import { setAddress } from "../page/address-bar.ts";
 import { isTaken } from "../page/keys.ts";
 import { useWindowEvent } from "../page/use-window-event.ts";
 import { PlaygroundView } from "../playground/playground-view.tsx";
@@ -64,13 +65,12 @@ const addressDelayMs = 350;
 
 /** Keeps the address of the page up to date: at once for a step, and soon after a move or a pause in the playground. */
 const useAddress = (walk: LessonWalk): void => {
-  const write = (): void => history.replaceState(null, "", walk.hashFor(walk.mode.value, false));
+  const write = (): void => setAddress("replaceState", null, walk.hashFor(walk.mode.value, false));
   useSignalEffect(write);
   useSignalEffect(() => {
     const { isBusy, pace } = walk.playground?.playback ?? {};
-    const hash = location.hash;
     const isDue = pace?.value !== undefined && isBusy?.value === false;
-    const timer = setTimeout(() => isDue && location.hash === hash && write(), addressDelayMs);
+    const timer = setTimeout(() => isDue && write(), addressDelayMs);
     return () => clearTimeout(timer);
   });
 };

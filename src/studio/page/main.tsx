@@ -4,6 +4,7 @@ import { useErrorBoundary } from "preact/hooks";
 import { FrontPage } from "../course/front-page.tsx";
 import { LessonPages } from "../lesson/lesson-pages.tsx";
 import { type Address, parseAddress } from "./address.ts";
+import { setAddress } from "./address-bar.ts";
 import { onKey } from "./keys.ts";
 import { lazyPage } from "./lazy-page.tsx";
 import { branchInHistory } from "./run-history.ts";
@@ -44,7 +45,7 @@ const go = (address: Address): void => {
 /** The file stays in the browser. */
 const openTrace = (file: File | undefined): void => {
   if (file === undefined) return;
-  history.pushState(null, "", "#trace");
+  setAddress("pushState", null, "#trace");
   go({ kind: "trace", file });
 };
 

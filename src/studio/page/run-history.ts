@@ -1,4 +1,5 @@
 // Each branch of a page is an entry in the browser's history, so that Back returns to the run before a change.
+import { setAddress } from "./address-bar.ts";
 import type { RunStore } from "./run-store.ts";
 
 interface Entry {
@@ -16,5 +17,5 @@ export const branchInHistory = ({ id }: RunStore): number | undefined => {
 export const writeAddress = (store: RunStore, branch: number | null, hash: string): void => {
   const before = branchInHistory(store);
   const write = before === undefined || before === branch ? "replaceState" : "pushState";
-  history[write]({ ...history.state, page: store.id, branch }, "", hash);
+  setAddress(write, { ...history.state, page: store.id, branch }, hash);
 };
