@@ -7,9 +7,9 @@ import { withoutProgress } from "../support/without-progress.ts";
 const root = fileURLToPath(new URL("../..", import.meta.url));
 const tsc = join(root, "node_modules/@typescript/native/bin/tsc");
 
-interface Block {
+export interface Block {
   readonly language: string;
-  /** The file that a `ts` block is saved as, or that a `diff` block changes. */
+  /** The file that a block is saved as, or that a `diff` block changes. */
   readonly file: string;
   readonly line: number;
   readonly text: string;
@@ -17,13 +17,13 @@ interface Block {
   readonly isOutput: boolean;
 }
 
-function blocksOf(markdown: string): readonly Block[] {
+export function blocksOf(markdown: string): readonly Block[] {
   return [...markdown.matchAll(/^( *)```(.*)\n([\s\S]*?)^\1```$/gm)].map((match, index) => {
     const [, indent = "", info = "", indented = ""] = match;
     // A block inside a list item is indented.
     const text = indented.replaceAll(new RegExp(`^${indent}`, "gm"), "");
     const [language = "", ...rest] = info.trim().split(" ");
-    const named = /^name=([\w.-]+\.(?:ts|sql))$/.exec(rest.join(" "))?.[1];
+    const named = /^name=([\w.-]+\.(?:ts|mjs|sql))$/.exec(rest.join(" "))?.[1];
     const line = markdown.slice(0, match.index).split("\n").length;
     return { language, file: named ?? `block${index + 1}.ts`, line, text, isOutput: rest[0] === "output" };
   });
@@ -49,12 +49,14 @@ function folderFor(page: string): string {
     sourceMap: false,
     emitDeclarationOnly: false,
     outDir: "js",
+    // JavaScript is only parsed: its types are not checked.
+    allowJs: true,
     types: ["node"],
   };
   const config = {
     extends: join(root, "tsconfig.base.json"),
     compilerOptions: options,
-    include: ["*.ts"],
+    include: ["*.ts", "*.mjs"],
     exclude: [],
   };
   writeFileSync(join(folder, "tsconfig.json"), JSON.stringify(config));
@@ -192,6 +194,8 @@ function checkBlock(folder: string, block: Block, blocks: readonly Block[]): rea
   switch (block.language) {
     case "ts":
       return isLoadedBy(blocks, block) ? [] : [checkCode(folder, block) ?? []].flat();
+    case "js":
+      return block.file.endsWith(".mjs") ? [] : ["needs a name, as in `js name=app.mjs`, so that a command can run it"];
     case "diff":
       return [applyEdit(folder, block) ?? []].flat();
     case "sh":
@@ -204,7 +208,8 @@ function checkBlock(folder: string, block: Block, blocks: readonly Block[]): rea
       return [checkJson(block.text) ?? []].flat();
     case "text":
       return block.isOutput ? [checkOutput(block.text) ?? []].flat() : [];
-    // The runbook's blocks are run by test/deploy/runbook.slow.test.ts.
+    // The runbook's blocks are run by test/deploy/runbook.slow.test.ts, and those of the page on embedding by
+    // test/e2e/service/embedding.slow.test.ts.
     case "bash":
     // The one Python block is run by test/e2e/maelstrom/long-runs.slow.test.ts.
     case "python":
@@ -213,7 +218,7 @@ function checkBlock(folder: string, block: Block, blocks: readonly Block[]): rea
     case "mermaid":
       return [];
     default:
-      return [`has the language "${block.language}": use ts, diff, sh, bash, json, sql, python, mermaid or text`];
+      return [`has the language "${block.language}": use ts, js, diff, sh, bash, json, sql, python, mermaid or text`];
   }
 }
 
@@ -231,8 +236,8 @@ export function checkPage(page: string, { runsPrograms = true } = {}): readonly 
   const markdown = readFileSync(join(root, page), "utf8");
   const blocks = blocksOf(markdown);
   const folder = folderFor(page);
-  const code = blocks.filter(({ language }) => language === "ts");
-  for (const { file, text } of blocks.filter(({ language }) => language === "ts" || language === "sql"))
+  const code = blocks.filter(({ language }) => language === "ts" || language === "js");
+  for (const { file, text } of [...code, ...blocks.filter(({ language }) => language === "sql")])
     writeFileSync(join(folder, file), text);
   const compiled = code.length === 0 ? { status: 0, output: "" } : run([tsc, "-p", "."], folder);
   const checked = runsPrograms ? blocks : [];

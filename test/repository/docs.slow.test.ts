@@ -36,7 +36,7 @@ describe("the code blocks of the documentation", () => {
   it("the check reports each incorrect block", () => {
     const page = "test/repository/gates/docs/wrong-blocks.md";
     const findings = checkPage(page);
-    expect(findings).toHaveLength(10);
+    expect(findings).toHaveLength(11);
     expect(findings[0]).toMatch(/does not compile[\s\S]*TS2322/);
     expect(findings[1]).toMatch(/:7 ended with 1[\s\S]*compiles, but fails/);
     expect(findings[2]).toContain(":11 `npm run no-such-script` is not a command");
@@ -46,6 +46,7 @@ describe("the code blocks of the documentation", () => {
     expect(findings[6]).toContain(":28 is not what the commands before it print: quorate: there is no scenario");
     expect(findings[7]).toContain("`npm run no-such-script-in-a-list` is not a command");
     expect(findings[8]).toContain("removes lines that block1.ts does not have exactly once");
-    expect(findings[9]).toContain("links to no-such-page.md");
+    expect(findings[9]).toContain("needs a name");
+    expect(findings[10]).toContain("links to no-such-page.md");
   });
 });
