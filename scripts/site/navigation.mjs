@@ -48,6 +48,7 @@ const sections = [
       "tutorial",
       "coordination",
       "writing-a-service",
+      "embedding",
       "testing",
       "etcd",
       "access",

@@ -180,6 +180,12 @@ export const service = {
     ],
     refuses: ["test/e2e/service/alarm.test.ts", "test/e2e/service/user-errors.test.ts"],
   },
+  "store: replicas inside an application": {
+    sources: ["docs/store/embedding.md", "src/service/server/serve.ts"],
+    works: "test/e2e/service/embedding.slow.test.ts",
+    // The page's simulated test holds, and then finds the mistake that the page makes.
+    refuses: "test/repository/docs.slow.test.ts: embedding.md has programs and commands",
+  },
   "store: a cluster in a test": {
     sources: ["src/entries/testing/"],
     works: "test/e2e/testing/test-cluster.test.ts",
