@@ -147,6 +147,7 @@ describe("quorate setup create", () => {
     ["create orders db1 db2 127.0.0.1", "cannot reach the loopback address"],
     ["create my_orders db1 db2 db3", "gives the cluster its name"],
     ["add orders db4", "name the folder that `quorate setup create` made"],
+    ["renew orders", "name the folder that `quorate setup create` made"],
     ["update orders", "name the folder that `quorate setup create` made"],
   ])("refuses `%s` before it writes anything", expectRefused);
 });
@@ -160,6 +161,7 @@ describe("an existing setup", () => {
     await expectRefused("add orders 127.0.0.5", "cannot reach the loopback address");
     rmSync(inOrders("certificates", "authority.key"));
     await expectRefused("add orders db4", "put it back first");
+    await expectRefused("renew orders", "put it back first");
   });
 
   it("gives a new replica an unused id and the settings of the others, and changes no other file", async () => {
@@ -198,6 +200,27 @@ describe("an existing setup", () => {
     expect((await setup("add orders db2")).stdout).toContain("member replace 1 3");
     expect(peersOf("db2")).toEqual(["0 db1:7600", "2 db3:7600", "3 [::]:7600"]);
     await expectRefused("update orders", "finish `quorate member replace`");
+  });
+
+  it("renews the certificates of its hosts and clients and nothing else, also during a replacement", async () => {
+    renameSync(inOrders("hosts", "db2"), inOrders("lost"));
+    await setup("add orders db4");
+    const before = contentOf(inOrders());
+    expect(JSON.parse((await setup("renew orders --json")).stdout)).toEqual({
+      cluster: "orders",
+      hosts: [
+        { id: 0, folder: inOrders("hosts", "db1") },
+        { id: 2, folder: inOrders("hosts", "db3") },
+        { id: 3, folder: inOrders("hosts", "db4") },
+      ],
+      clients: [inOrders("clients", "backup")],
+    });
+    const owners = [
+      ...["client-backup", "client-operator", "member-0", "member-2", "member-3"].map((one) => `certificates/${one}`),
+      ...["clients/backup/client-backup", "hosts/db1/member-0", "hosts/db3/member-2", "hosts/db4/member-3"],
+    ];
+    expect(changedSince(before, inOrders())).toEqual(owners.flatMap((owner) => [`${owner}.crt`, `${owner}.key`]));
+    expect(new X509Certificate(readFileSync(inOrders("hosts", "db4", "member-3.crt"))).checkHost("db4")).toBe("db4");
   });
 
   it("is updated with the current members and certificates, and keeps other settings", async () => {

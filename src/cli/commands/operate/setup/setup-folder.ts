@@ -63,7 +63,7 @@ export const securityOf = (owner: string, prefix = ""): object => ({
   key: `${prefix}${owner}.key`,
 });
 
-const copyCertificate = async (directory: string, owner: string, folder: string): Promise<void> => {
+export const copyCertificate = async (directory: string, owner: string, folder: string): Promise<void> => {
   await nodeFiles.makeDirectory(folder);
   for (const name of ["authority.crt", `${owner}.key`, `${owner}.crt`]) {
     // The operator may have deleted a key after handing it out.

@@ -6,6 +6,7 @@ import { exitCodes } from "../../../options/cluster-options.ts";
 import type { Finish } from "../../../options/common-options.ts";
 import { print, printJson, terminalOf } from "../../../terminal/terminal.ts";
 import { startCommandOf } from "../start-command.ts";
+import { type Renewed, renewSetup } from "./renew-setup.ts";
 import { certificatesOf, clusterFileIn, replicaFileIn } from "./setup-folder.ts";
 import { addHost, createSetup, updateSetup, type Written } from "./setup-hosts.ts";
 
@@ -17,7 +18,7 @@ interface SetupFlags {
 const paragraph = (text: string, ...commands: readonly string[]): string =>
   `\n${wrapText(text, terminalOf().width)}\n${commands.map((line) => `  ${line}\n`).join("")}`;
 
-const report = (written: Written, { json }: SetupFlags, advice: string): number => {
+const report = (written: Written | Renewed, { json }: SetupFlags, advice: string): number => {
   const { cluster, hosts, clients } = written;
   if (json === true) printJson({ cluster, hosts, clients });
   else {
@@ -73,6 +74,13 @@ const update = async (directory: string, flags: SetupFlags): Promise<number> =>
     paragraph("These folders are up to date. Their copies on the machines are unchanged."),
   );
 
+const renew = async (directory: string, flags: SetupFlags): Promise<number> =>
+  report(
+    await renewSetup(directory),
+    flags,
+    paragraph("These folders have new certificates. Copy them to their machines: see docs/store/operations.md."),
+  );
+
 export const declareSetup = (command: Command, finish: Finish): void => {
   command
     .description("Writes a folder for each machine and client of a cluster. It connects to no machine.")
@@ -107,4 +115,10 @@ export const declareSetup = (command: Command, finish: Finish): void => {
     "Copies the current certificates into the folders of the members and clients, and writes the members of DIR/cluster.json into their files, as a restore needs them. Other settings of the replicas are kept. A client with a new certificate gets a folder.",
     "the folder of `quorate setup create`",
   ).action(async (directory, flags) => finish(await update(directory, flags)));
+  subcommand(
+    "renew",
+    "renew the certificates of all replicas and clients",
+    "Issues a new key and a certificate for 365 days to each replica in DIR/hosts and to each client, and copies them into the folders. It needs no running cluster, so it also works once the old certificates have expired.",
+    "the folder of `quorate setup create`",
+  ).action(async (directory, flags) => finish(await renew(directory, flags)));
 };
