@@ -333,7 +333,7 @@ export const service = {
   },
   "quorate setup and the runbook": {
     sources: ["src/cli/commands/operate/setup/", "docs/store/operations.md", "deploy/"],
-    works: ["test/e2e/cli/setup.slow.test.ts", "test/deploy/runbook.slow.test.ts"],
+    works: ["test/e2e/cli/setup.slow.test.ts", "test/deploy/runbook.slow.test.ts: through every procedure"],
     refuses: "test/e2e/cli/setup.slow.test.ts: before it writes anything",
   },
   "the log of a replica": {
