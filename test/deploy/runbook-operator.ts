@@ -4,8 +4,8 @@ import type { Ended } from "../judges/run.ts";
 import { Machines } from "./runbook-machines.ts";
 import { sections } from "./runbook-page.ts";
 
-export const prelude = "Prepare your shell";
-export const setUp = "Set up three machines";
+const prelude = "Prepare your shell";
+const setUp = "Set up three machines";
 
 /** The operator's shell, with the runbook's functions. Disposing it destroys all machines. */
 export class Operator implements AsyncDisposable {
