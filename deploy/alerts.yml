@@ -15,6 +15,11 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: Two replicas have different states after the same log entries. Follow "The alarm" in docs/reference/failures.md.
+      - alert: QuorateStateFault
+        expr: quorate_state_fault == 1
+        labels: { severity: critical }
+        annotations:
+          summary: The custom state machine has a bug, so its log may grow or its deadlines may not pass. "quorate status" names the value or the error.
       - alert: QuorateDiskFull
         expr: quorate_space_low == 1
         labels: { severity: critical }
@@ -49,6 +54,12 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: The replica does not answer. Start it, or replace it if its disk is lost.
+      - alert: QuorateReplicaCutOff
+        expr: quorate_has_leader == 0 and on (job) quorate_is_leader == 1
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: The replica runs but does not follow the leader, so it counts as failed. Stop no other replica. "quorate status" names the cause.
       - alert: QuoratePeerUnreachable
         expr: quorate_sessions_open < on (job) group_left count by (job) (quorate_sessions_open) - 1
         for: 3m

@@ -166,7 +166,7 @@ export class TestCluster<Client extends AsyncDisposable> implements AsyncDisposa
     await this.leader();
   }
 
-  /** Closes clients and replicas, and removes their files. Rejects if a replica has failed, or states have diverged. */
+  /** Closes clients and replicas, and removes their files. Rejects if a replica has failed or raises an alarm. */
   close(): Promise<void> {
     this.#closing ??= this.#close();
     return this.#closing;
@@ -243,6 +243,8 @@ export class TestCluster<Client extends AsyncDisposable> implements AsyncDisposa
     // End the faults first: closing clients release their locks, and would wait for replicas that are cut off.
     this.#endFaults();
     await Promise.allSettled([...this.#clients.keys()].map((client) => client[Symbol.asyncDispose]()));
+    const alarm = this.#replicas.map((replica) => replica.alarm).find((text) => text !== null);
+    if (alarm !== undefined) this.#failure ??= new Error(`ALARM: ${alarm}`);
     await Promise.all(this.#replicas.map((replica, id) => replica.stop(() => this.#network.reset(id))));
     await this.#network.close();
     rmSync(this.#directory, { recursive: true, force: true });

@@ -61,6 +61,11 @@ export class TestReplica {
     });
   }
 
+  /** The fault of the state machine, if this replica runs and reports one. */
+  get alarm(): string | null {
+    return this.#server?.status().stateFault ?? null;
+  }
+
   #change(change: () => Promise<void>): Promise<void> {
     const changed = this.#changing.then(change);
     this.#changing = changed.catch(() => undefined);

@@ -145,8 +145,8 @@ export interface StateSize {
  *
  * Commands, answers, queries and results must be plain data. So must the state, which is an object or a collection. If
  * an answer contains a mutable part of the state, copy that part. An answer that is not plain data (NaN, a Date) counts
- * as an error thrown by `apply`. A state that is not plain data crashes every replica at its next hash or snapshot
- * (`MachineStateError`).
+ * as an error thrown by `apply`. A state that is not plain data raises the alarm (`stateFault` in the status). The
+ * replicas keep serving, but take no snapshots until a command repairs the state.
  *
  * Source: Schneider 1990, Implementing Fault-Tolerant Services Using the State Machine Approach.
  */
@@ -207,9 +207,15 @@ export interface StateMachine<State, Command, Answer, Query = never, Result = ne
    * `--revision`. Keep a counter that is higher already.
    */
   afterRestore?(state: State, floor: number): void;
-  /** Advances the service time. Called before each log entry, with or without commands. */
+  /**
+   * Advances the service time. Called before each log entry, with or without commands. If it throws, the changes made so
+   * far remain, the entry is applied, and the alarm is raised until a call succeeds.
+   */
   passTime?(state: State, timeMs: number): void;
-  /** The next service time at which `passTime` has work to do. An idle service writes a log entry at that time. */
+  /**
+   * The next service time at which `passTime` has work to do. An idle service writes a log entry at that time. Infinity,
+   * null and undefined mean that nothing is due. So do an error and any other value, which also raise the alarm.
+   */
   dueMs?(state: State): number;
   /** The size of the state, for status and metrics. It is called often, so it must not scan the state. */
   size?(state: State): StateSize;
@@ -266,11 +272,17 @@ export class MachineStateError extends Error {
   readonly code: "MACHINE_STATE" = "MACHINE_STATE";
 }
 
-const notPlain = (machine: string, why: string): MachineStateError =>
-  new MachineStateError(
-    `the state of the machine "${machine}" is not plain data: ${why}. Fix its apply function, then restart every ` +
-      "replica with the fixed program, which replays the log",
-  );
+const notPlainText = (machine: string, why: string): string =>
+  `the state of the machine "${machine}" is not plain data: ${why}`;
+
+/** The levels that a log record or a message wraps around a chunk. They count towards the limit on nesting. */
+const envelopeDepth = 6;
+
+/** Why a chunk of a snapshot can't be saved, or undefined. */
+export const chunkFault = (machine: string, chunk: unknown, path = "chunk"): string | undefined => {
+  const why = refusalOf(chunk, path, envelopeDepth);
+  return why && notPlainText(machine, why);
+};
 
 /**
  * The limit for a state that is saved as one chunk: the largest encoded value, less room for the chunk's envelope in
@@ -291,16 +303,22 @@ const fitsOneChunk = (state: unknown): boolean => {
   }
 };
 
+/** Why a state can't be saved as one chunk, or undefined. */
+export const wholeStateFault = (machine: string, state: unknown): string | undefined => {
+  const fault = chunkFault(machine, state, "state");
+  if (fault !== undefined || fitsOneChunk(state)) return fault;
+  return (
+    `the state of the machine "${machine}" takes more than 1 GiB, which is too large for a snapshot in one chunk. ` +
+    "Give the machine a `slicing`, then restart every replica with that program"
+  );
+};
+
 const singleChunkSlicing = <State>(machine: string): Slicing<State> => ({
   view(state) {
     // `clone` accepts some values that the disk rejects. Check here, where the error can name the path in the state.
-    const why = refusalOf(state, "state");
-    if (why !== undefined) throw notPlain(machine, why);
-    if (fitsOneChunk(state)) return clone(state);
-    throw new MachineStateError(
-      `the state of the machine "${machine}" takes more than 1 GiB, which is too large for a snapshot in one chunk. ` +
-        "Give the machine a `slicing`, then restart every replica with that program. No data is lost",
-    );
+    const fault = wholeStateFault(machine, state);
+    if (fault !== undefined) throw new MachineStateError(fault);
+    return clone(state);
   },
   slice: (view) => ({ chunk: view, next: null }),
   restore: (_state, chunk) => clone(chunk as State),
@@ -315,17 +333,24 @@ export const slicingOf = <State>({
   readonly slicing?: Slicing<State>;
 }): Slicing<State> => slicing ?? singleChunkSlicing(name);
 
+/** A custom hash is sent to peers and operators, so it must be plain data. */
+const checkedHash = (machine: string, hash: number): number => {
+  const why = refusalOf(hash, "hash");
+  if (why !== undefined) throw new MachineStateError(`the machine "${machine}" cannot hash its state: ${why}`);
+  return hash;
+};
+
 /** Hashes a state. @throws MachineStateError. */
 export const hashOf = <State>(
   machine: { readonly name: string; hash?(state: State): number },
   state: State,
 ): number => {
-  if (machine.hash !== undefined) return machine.hash(state);
+  if (machine.hash !== undefined) return checkedHash(machine.name, machine.hash(state));
   try {
     return hashPlain53(state);
   } catch (error) {
-    if (error instanceof PlainDataError) throw notPlain(machine.name, refusalOf(state, "state") ?? error.message);
-    throw error;
+    if (!(error instanceof PlainDataError)) throw error;
+    throw new MachineStateError(notPlainText(machine.name, refusalOf(state, "state") ?? error.message));
   }
 };
 

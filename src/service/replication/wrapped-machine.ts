@@ -1,4 +1,5 @@
 import type { StateMachine } from "./state-machine.ts";
+import { stoppingOnFault, stopsOnFault } from "./stops-on-fault.ts";
 
 /**
  * Returns a state machine with some members replaced. The members are listed one by one, because spreading an object
@@ -34,6 +35,7 @@ export const wrappedMachine = <State, Command, Answer, Query, Result>(
     ...(policy === undefined ? {} : { policy }),
     ...(access === undefined ? {} : { access }),
     ...(answersArePlain === undefined ? {} : { answersArePlain }),
+    ...(stopsOnFault(machine) && stoppingOnFault),
     ...changes,
   };
 };

@@ -1,24 +1,70 @@
-import { refusalOf } from "../../../model/index.ts";
-import { type StateMachine, slicingOf } from "../../../service/replication/state-machine.ts";
+import { clone } from "../../../model/index.ts";
+import { thrownMessage } from "../../../service/replication/apply/call-machine.ts";
+import { deadlineOf, never } from "../../../service/replication/apply/machine-timers.ts";
+import { chunkFault, MachineStateError, type StateMachine } from "../../../service/replication/state-machine.ts";
+import { stoppingOnFault, stopsOnFault } from "../../../service/replication/stops-on-fault.ts";
 import { wrappedMachine } from "../../../service/replication/wrapped-machine.ts";
 
+type Timers<State> = Pick<StateMachine<State, never, unknown>, "name" | "passTime" | "dueMs">;
+
+const checkState = (name: string, state: unknown): void => {
+  const fault = chunkFault(name, state, "state");
+  if (fault !== undefined) throw new MachineStateError(fault);
+};
+
+/** The number of deadlines that are tried after each command. */
+const deadlinesAheadMax = 4;
+
 /**
- * Wraps a state machine to check after each command that its state is plain data. A replica notices a bad state only at
- * its next hash or snapshot, but a counterexample should end at the command that caused it.
- *
- * A state machine with `slicing` is not checked, because only its chunks must be plain data.
+ * Lets the next deadlines pass on a copy of the state, as they would if no further command came. A run lasts a second or
+ * two, so most deadlines would otherwise never pass.
+ */
+const checkDeadlines = <State>(machine: Timers<State>, state: State, nowMs: number): void => {
+  if (machine.passTime === undefined || machine.dueMs === undefined) return;
+  const copy = clone(state);
+  let timeMs = nowMs;
+  try {
+    for (let count = 0; count < deadlinesAheadMax; count++) {
+      const dueMs = deadlineOf(machine.dueMs(copy));
+      if (dueMs === never) return;
+      timeMs = Math.max(timeMs, dueMs);
+      machine.passTime(copy, timeMs);
+      checkState(machine.name, copy);
+    }
+  } catch (error) {
+    throw new MachineStateError(
+      `without further commands, the timers of the machine "${machine.name}" fail at service time ${timeMs} ms: ` +
+        thrownMessage(error),
+      { cause: error },
+    );
+  }
+};
+
+/**
+ * Wraps a state machine for the simulator, where a fault that raises the alarm on a real replica is a violation. A
+ * counterexample should end at the command that caused it, so the state is checked after each one. That needs a state
+ * without `slicing`: with `slicing`, only the chunks must be plain data.
  */
 export const checkedMachine = <State, Command, Answer, Query, Result>(
   machine: StateMachine<State, Command, Answer, Query, Result>,
 ): StateMachine<State, Command, Answer, Query, Result> => {
-  if (machine.slicing !== undefined) return machine;
-  const whole = slicingOf<State>({ name: machine.name });
+  if (stopsOnFault(machine)) return machine;
+  const { name, slicing, onVolume, passTime } = machine;
+  if (slicing !== undefined)
+    return wrappedMachine(machine, { ...stoppingOnFault, ...(onVolume && { onVolume: onVolume.bind(machine) }) });
   return wrappedMachine(machine, {
+    ...stoppingOnFault,
     apply(state, command, turn) {
       const answer = machine.apply(state, command, turn);
-      // `view` throws the same error as on a real replica.
-      if (refusalOf(state, "state") !== undefined) whole.view(state);
+      checkState(name, state);
+      checkDeadlines(machine, state, turn.timeMs);
       return answer;
     },
+    ...(passTime && {
+      passTime(state, timeMs) {
+        machine.passTime!(state, timeMs);
+        checkState(name, state);
+      },
+    }),
   });
 };

@@ -1,7 +1,14 @@
 import { clone } from "../../../model/index.ts";
 import type { CommandOutcome, QueryOutcome } from "../../../service/replication/outcome.ts";
 import type { StateMachine } from "../../../service/replication/state-machine.ts";
-import { type AnyProperty, linearizable, type Specification, specificationOf } from "../../../tools/checkers/index.ts";
+import {
+  type AnyProperty,
+  linearizable,
+  type Operations,
+  type Specification,
+  specificationOf,
+  TooHardError,
+} from "../../../tools/checkers/index.ts";
 import { spelledOut } from "../../../tools/checkers/output-difference.ts";
 
 /** A command or a query, as the input of a specification. */
@@ -41,6 +48,33 @@ const specificationOfMachine = <State, Command, Answer, Query, Result>(
     describe: describeMachineCall,
   });
 
+const operationsOf = <Command, Answer, Query, Result>(): Operations<MachineInput<Command, Query>, Answer | Result> => ({
+  input: (name, [, asked, consistency]) => {
+    if (name === "execute") return { kind: "execute", command: asked as Command };
+    return name === "query" && consistency === "linearizable" ? { kind: "query", query: asked as Query } : undefined;
+  },
+  output: (name, [, outcome]) => {
+    if (name === "outcome") return outputOf(outcome as CommandOutcome<Answer>);
+    if (name !== "result") return undefined;
+    const result = outcome as QueryOutcome<Result>;
+    return result.kind === "answer" ? { output: result.result } : "without effect";
+  },
+});
+
+/** A state machine that is its own specification sees no time pass, so a deadline can look like a violation. */
+const withoutBlame = (lin: AnyProperty): AnyProperty => ({
+  ...lin,
+  end: (state, prospect, report) =>
+    lin.end!(state, prospect, {
+      ...report,
+      violated() {
+        throw new TooHardError(
+          "the answers may depend on the service time, which the check doesn't know. Pass a `specification` that allows for deadlines, or `pipelined: true` to omit this check",
+        );
+      },
+    }),
+});
+
 /**
  * LIN: the service is linearizable. Serializable queries promise less and are not checked. The property does not suit
  * state machines whose answers depend on the `Turn`. By default the state machine is its own specification, which hides
@@ -49,20 +83,15 @@ const specificationOfMachine = <State, Command, Answer, Query, Result>(
 export const linearizableService = <State, Command, Answer, Query, Result>(
   machine: StateMachine<State, Command, Answer, Query, Result>,
   id = "LIN",
-  specification: MachineSpecification<Command, Answer, Query, Result> = specificationOfMachine(machine),
-): AnyProperty =>
-  linearizable<unknown, MachineInput<Command, Query>, Answer | Result>(id, specification, {
-    input: (name, [, asked, consistency]) => {
-      if (name === "execute") return { kind: "execute", command: asked as Command };
-      return name === "query" && consistency === "linearizable" ? { kind: "query", query: asked as Query } : undefined;
-    },
-    output: (name, [, outcome]) => {
-      if (name === "outcome") return outputOf(outcome as CommandOutcome<Answer>);
-      if (name !== "result") return undefined;
-      const result = outcome as QueryOutcome<Result>;
-      return result.kind === "answer" ? { output: result.result } : "without effect";
-    },
-  });
+  specification?: MachineSpecification<Command, Answer, Query, Result>,
+): AnyProperty => {
+  const lin = linearizable<unknown, MachineInput<Command, Query>, Answer | Result>(
+    id,
+    specification ?? specificationOfMachine(machine),
+    operationsOf(),
+  );
+  return specification === undefined && machine.passTime !== undefined ? withoutBlame(lin) : lin;
+};
 
 const outputOf = <Answer>(outcome: CommandOutcome<Answer>) => {
   if (outcome.kind === "answer") return { output: outcome.answer };

@@ -2,7 +2,7 @@ import type { Principal } from "../access-control.ts";
 import { pinOf } from "../files/file-table.ts";
 import { plainBytes } from "../plain-bytes.ts";
 import type { Part } from "../state-machine.ts";
-import { callMachine } from "./call-machine.ts";
+import { attempt, callMachine, machineFailed } from "./call-machine.ts";
 import { dropHeld, hold, noHeldQueries, wake, wakeConcerned } from "./held-queries.ts";
 import type { Answered, Answering, Host, HostIO, Settings } from "./host-options.ts";
 import { pinnedTable, settingsOn } from "./hosted-files.ts";
@@ -20,12 +20,13 @@ const unknownWork = 65_536;
 const answer = (
   s: Host,
   io: HostIO,
-  { machine, slicing }: Settings,
+  settings: Settings,
   id: number,
   { index, view, query, cursor, pin }: Answering<unknown, unknown>,
   meter: Meter,
   principal: Principal | undefined,
 ): Answered<unknown> => {
+  const { machine, slicing } = settings;
   const { parts, access } = machine;
   const end = callMachine<Part<unknown>>(machine, io, () => {
     const guarded = cursor === null ? (access?.query(view, query, principal) ?? null) : null;
@@ -41,8 +42,10 @@ const answer = (
   meter.spent += queryWork + work;
   if (isAnswerTooLarge(result, work)) return { kind: "too large" };
   if (next !== null) {
+    const fixed = attempt(settings, () => (cursor === null ? slicing.view(view) : view));
+    if (fixed.kind === "fault") return machineFailed;
     const pinned = s.table && { pin: pin ?? pinOf(s.table) };
-    s.answering.set(id, { index, view: cursor === null ? slicing.view(view) : view, query, cursor: next, ...pinned });
+    s.answering.set(id, { index, view: fixed.value, query, cursor: next, ...pinned });
     io.mark("an answer in parts");
   }
   return { kind: "answer", result, isLast: next === null };

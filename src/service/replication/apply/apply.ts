@@ -23,12 +23,14 @@ import {
   silentSessions,
 } from "../sessions/client-sessions.ts";
 import { charge, defer } from "../sessions/throttle.ts";
-import { hashOf, type Turn } from "../state-machine.ts";
+import type { Turn } from "../state-machine.ts";
 import { type Epoch, idOffsetMin, isPending, withEpoch } from "../timeline.ts";
 import { heldPosition, wakeQueries } from "./answers.ts";
 import { callMachine, machineFailed } from "./call-machine.ts";
 import type { Applying, Host, HostIO, Settings } from "./host-options.ts";
+import { passTime, reportDeadline } from "./machine-timers.ts";
 import { isForeign, recordOwner } from "./session-owners.ts";
+import { reportHash } from "./state-report.ts";
 import { commandWorkMax, isAnswerTooLarge, type Meter, newMeter } from "./work.ts";
 
 type Execute = Entry & { readonly kind: "execute" };
@@ -200,7 +202,6 @@ const stepWorkMax = 1_048_576;
 
 /** Applies the rest of an entry. Returns false if it pauses. */
 const advance = (s: Host, io: HostIO, settings: Settings, applying: Applying): boolean => {
-  const { machine, hashEvery } = settings;
   const { index, entry, position } = applying;
   const step = newMeter(stepWorkMax);
   if (pauses(s, settings, step)) return false;
@@ -211,8 +212,8 @@ const advance = (s: Host, io: HostIO, settings: Settings, applying: Applying): b
   io.up.applied(index, entry, end);
   wakeQueries(s, io, settings, position);
   if (entry.kind === "address") io.up.addresses(new Map(s.addresses));
-  if (machine.dueMs !== undefined) io.up.due(machine.dueMs(s.data));
-  if (isHashedAt(index, hashEvery)) io.up.hashed(index, hashOf(machine, s.data));
+  reportDeadline(s, io, settings);
+  if (isHashedAt(index, settings.hashEvery)) reportHash(s, io, settings);
   return true;
 };
 
@@ -223,7 +224,7 @@ export const resumeApplying = (s: Host, io: HostIO, settings: Settings): void =>
 
 /** Applies the next entry of the log. If that pauses, it is left in `s.applying`. */
 export const apply = (s: Host, io: HostIO, settings: Settings, index: number, entry: Entry): void => {
-  const { machine, limits, rules } = settings;
+  const { limits, rules } = settings;
   assert(index > s.index, "entries are applied in the order of the log");
   assert(s.incoming === null, "no entry is applied while a snapshot is being restored");
   s.index = index;
@@ -231,7 +232,7 @@ export const apply = (s: Host, io: HostIO, settings: Settings, index: number, en
   const nowMs = rules.sessionTime(s.timeMs, () => io.clock("monotonic"));
   if (expireSessions(s.sessions, nowMs, limits) > 0) io.mark("a session expires");
   const position = heldPosition(s, settings);
-  machine.passTime?.(s.data, s.timeMs);
+  passTime(s, settings);
   const applying: Applying = { index, entry, nowMs, position, runs: [], run: null, place: 0, end: null };
   if (!advance(s, io, settings, applying)) s.applying = applying;
 };

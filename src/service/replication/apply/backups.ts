@@ -2,13 +2,14 @@
  * A backup is a snapshot for an operator, whose chunks contain the content of the files. It reads a separate view of
  * the state, so it neither delays nor cancels the replica's own snapshots.
  */
-import { isError } from "../../../model/plain/realm.ts";
 import type { Principal } from "../access-control.ts";
 import { pinOf } from "../files/file-table.ts";
 import { plainBytes } from "../plain-bytes.ts";
 import { sizeOrNull } from "../state-machine.ts";
+import { thrownMessage } from "./call-machine.ts";
 import type { Host, HostIO, Settings } from "./host-options.ts";
 import { pinnedTable, settingsOn } from "./hosted-files.ts";
+import { checkedChunk } from "./saving-faults.ts";
 import { nextChunk, type SnapshotChunk, takeSnapshot } from "./service-snapshot.ts";
 
 /** One step reads about this much, and at least one chunk. */
@@ -27,8 +28,7 @@ const guarded = (s: Host, io: HostIO, id: number, run: () => void): void => {
     run();
   } catch (error) {
     endBackup(s, id);
-    const detail = isError(error) ? error.message : "it threw a value that is not an Error";
-    io.up.backedUp!(id, { kind: "refused", why: "machine failed", detail });
+    io.up.backedUp!(id, { kind: "refused", why: "machine failed", detail: thrownMessage(error) });
   }
 };
 
@@ -56,7 +56,7 @@ export const continueBackup = (s: Host, io: HostIO, settings: Settings, id: numb
     const chunks: SnapshotChunk[] = [];
     let isLast = false;
     for (let bytes = 0; bytes < stepBytes && !isLast; ) {
-      const next = nextChunk(backup, slicing, machine);
+      const next = checkedChunk(settings, nextChunk(backup, slicing, machine));
       chunks.push(next.chunk);
       isLast = next.isLast;
       bytes += chunkBytes + plainBytes(next.chunk);

@@ -10,13 +10,14 @@ import type { HostIO, Settings } from "./host-options.ts";
  */
 export const machineFailed = { kind: "machine failed" } as const;
 
+export const thrownMessage = (error: unknown): string =>
+  isError(error) ? String(error.message) : "it threw a value that is not an Error";
+
 /**
- * Rethrows errors that reveal a defect of the state machine: a state that is not plain data, or a nondeterministic call
- * that the simulator caught. A "machine failed" answer would hide them. A storage error is rethrown too, because other
- * replicas, whose disks work, would give a different answer.
+ * Rethrows a storage error, because other replicas, whose disks work, would get a different result. Also rethrows a
+ * nondeterministic call that the simulator caught, which would otherwise stay hidden.
  */
-const rethrowFault = (name: string, error: unknown): void => {
-  if (error instanceof MachineStateError) throw error;
+const rethrowFatal = (name: string, error: unknown): void => {
   if (!isError(error)) return;
   const { code } = error as { readonly code?: unknown };
   if (code === "STORAGE_FAILED" || code === "LOG_CORRUPT") throw error;
@@ -40,9 +41,26 @@ export const callMachine = <T>(
     // Copy the answer, since it may refer to parts of the state that later commands change.
     if (why === undefined) return { kind: "answer", answer: answersArePlain === true ? answer : clone(answer) };
   } catch (error) {
-    rethrowFault(name, error);
-    why = isError(error) ? String(error.message) : "it threw a value that is not an Error";
+    // The simulator checks the state after each command, and a "machine failed" answer would hide its finding.
+    if (error instanceof MachineStateError) throw error;
+    rethrowFatal(name, error);
+    why = thrownMessage(error);
   }
   io.note("the machine failed", why);
   return machineFailed;
+};
+
+type Attempt<T> =
+  | { readonly kind: "value"; readonly value: T }
+  | { readonly kind: "fault"; readonly error: unknown; readonly why: string };
+
+/** Calls a part of the state machine that the replica can do without: a timer, a hash or a snapshot. */
+export const attempt = <T>({ machine, stopsOnFault }: Settings, run: () => T): Attempt<T> => {
+  try {
+    return { kind: "value", value: run() };
+  } catch (error) {
+    if (stopsOnFault) throw error;
+    rethrowFatal(machine.name, error);
+    return { kind: "fault", error, why: thrownMessage(error) };
+  }
 };

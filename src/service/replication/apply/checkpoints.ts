@@ -7,7 +7,8 @@ import type { LocalFiles } from "../../../model/files/checked-file.ts";
 import { type FileTable, liveHeads } from "../files/file-table.ts";
 import type { Host, HostIO, Settings } from "./host-options.ts";
 import { diskPollMs } from "./hosted-files.ts";
-import { type Checkpoint, nextChunk, type OutgoingSnapshot } from "./service-snapshot.ts";
+import { attemptSaving, checkedChunk, endSaving } from "./saving-faults.ts";
+import { type Checkpoint, type NextChunk, nextChunk, type OutgoingSnapshot } from "./service-snapshot.ts";
 
 export const beginCheckpoint = (table: FileTable): Checkpoint => ({ heads: liveHeads(table), last: null });
 
@@ -16,7 +17,7 @@ export const nextCheckpointChunk = (
   machine: Settings["machine"],
   table: FileTable,
   taking: OutgoingSnapshot<unknown>,
-): ReturnType<typeof nextChunk> => {
+): NextChunk => {
   const before = new Map(table.heads);
   const next = nextChunk(taking, machine.checkpointing!, machine);
   for (const [file, head] of table.heads) if (head !== before.get(file)) taking.checkpoint!.heads.set(file, head);
@@ -24,10 +25,14 @@ export const nextCheckpointChunk = (
 };
 
 /** Makes the next chunk, and emits it unless it is the last. */
-const addChunk = (io: HostIO, settings: Settings, table: FileTable, taking: OutgoingSnapshot<unknown>): void => {
+const addChunk = (s: Host, io: HostIO, settings: Settings, taking: OutgoingSnapshot<unknown>): void => {
   const { index, number } = taking;
   const checkpoint = taking.checkpoint!;
-  const { chunk, isLast } = nextCheckpointChunk(settings.machine, table, taking);
+  const next = attemptSaving(s, io, settings, () =>
+    checkedChunk(settings, nextCheckpointChunk(settings.machine, s.table!, taking)),
+  );
+  if (next === null) return;
+  const { chunk, isLast } = next;
   if (isLast) checkpoint.last = { number, chunk, sync: io.disk.files.value!.sync() };
   else io.up.sliced(index, number, chunk, false);
 };
@@ -38,12 +43,12 @@ export const sliceCheckpoint = (s: Host, io: HostIO, settings: Settings, taking:
   const table = s.table!;
   const checkpoint = taking.checkpoint!;
   if (checkpoint.last === null && !store.isBacklogged) {
-    addChunk(io, settings, table, taking);
+    addChunk(s, io, settings, taking);
     if (checkpoint.last === null) return;
   }
   const { last, heads } = checkpoint;
   if (last === null || store.synced < last.sync) return io.timers.slice.set(diskPollMs);
-  s.taking = null;
+  endSaving(s, settings);
   const files: LocalFiles = { folder: table.folder, lastFile: table.lastFile, heads: [...heads.values()] };
   io.up.slicedWithFiles!(taking.index, last.number, last.chunk, files);
 };

@@ -92,8 +92,11 @@ export interface HostedMachine<Answer, Query, Result> extends Port {
     readonly applied: (index: number, entry: Entry, end: End<Answer>) => void;
     /** The hash of the state right after an index. All replicas hash at the same indexes. */
     readonly hashed: (index: number, hash: number) => void;
-    /** The answer to `askHash`, with the size of the state. If the state cannot be hashed, `hash` gives the reason. */
-    readonly hashNow: (index: number, hash: StateHash, size?: StateSize | null) => void;
+    /**
+     * The answer to `askHash`, with the size of the state. `alarm` says why the state can't be hashed or saved, or why
+     * its timers fail.
+     */
+    readonly hashNow: (index: number, hash: StateHash, size?: StateSize | null, alarm?: string) => void;
     /** The next service time at which the state machine has work to do. Emitted only if it has `dueMs`. */
     readonly due: (timeMs: number) => void;
     /**
@@ -113,6 +116,8 @@ export interface HostedMachine<Answer, Query, Result> extends Port {
     readonly further: (id: number, index: number, answer: Answered<Result>, work?: number) => void;
     /** A chunk of the snapshot of the state right after `index`. */
     readonly sliced: (index: number, number: number, chunk: SnapshotChunk, isLast: boolean) => void;
+    /** The state can't be saved, so the snapshot in progress is abandoned. */
+    readonly snapshotFailed?: () => void;
     /** In place of `sliced`, for the last chunk of a checkpoint. Its files are durable. */
     readonly slicedWithFiles?: (index: number, number: number, chunk: SnapshotChunk, files: LocalFiles) => void;
     /** Neither the state nor a view of it refers to these files any longer. */
@@ -197,6 +202,10 @@ export interface HostState<State, Answer, Query> extends ServiceData<State, Answ
    * it through the status as often as they like.
    */
   lastHash: { readonly index: number; readonly hash: StateHash } | null;
+  /** Why the state can't be saved, and why the latest calls of `passTime` and `dueMs` failed. Absent without a fault. */
+  savingFault?: string;
+  passTimeFault?: string;
+  dueMsFault?: string;
   taking: OutgoingSnapshot<State> | null;
   backups?: Map<number, OutgoingSnapshot<State>>;
   /** The snapshot being restored. No entry is applied until it is complete. */
@@ -241,5 +250,6 @@ export interface Settings extends Omit<MachineHostOptions, "rules"> {
     Partial<Pick<AnyOnVolume, "checkpointing" | "maintain" | "proceed" | "checkpointBytes">>;
   readonly slicing: Slicing<unknown>;
   readonly onVolume: ((volume: Volume) => AnyOnVolume) | undefined;
+  readonly stopsOnFault: boolean;
   readonly rules: HostRules;
 }

@@ -1,6 +1,7 @@
 import { hostFiles } from "../../../model/files/file-store.ts";
 import { assert, type Module } from "../../../model/index.ts";
-import { hashOrFault, type StateMachine, sizeOrNull, slicingOf } from "../state-machine.ts";
+import { hashOrFault, type StateMachine, slicingOf } from "../state-machine.ts";
+import { stopsOnFault } from "../stops-on-fault.ts";
 import { answerFurther, answerQueries } from "./answers.ts";
 import { apply, resumeApplying } from "./apply.ts";
 import { beginBackup, continueBackup, endBackup } from "./backups.ts";
@@ -16,6 +17,7 @@ import {
 } from "./host-options.ts";
 import { maintain, maintainSoon, measure, newTable, reportUnusedFiles, settingsOn } from "./hosted-files.ts";
 import { beginSnapshot, restoreChunk, sliceSnapshot } from "./snapshots.ts";
+import { reportState } from "./state-report.ts";
 
 const marks: readonly string[] = [
   "a command comes again",
@@ -55,14 +57,8 @@ const handlersOf = (settings: Settings): Module<HostSpec<unknown, unknown, unkno
         dropHeld(s.held, id);
         if (s.followed !== undefined) dropHeld(s.followed, id);
       },
-      askHash(s, io) {
-        const { machine } = of(s, io);
-        // While an entry is paused, the state can't be hashed and the status must not wait. So use the last hash.
-        const isUsable = s.lastHash !== null && (s.lastHash.index === s.index || s.applying !== undefined);
-        if (!isUsable) s.lastHash = { index: s.index, hash: hashOrFault(machine, s.data) };
-        io.up.hashNow(s.lastHash!.index, s.lastHash!.hash, sizeOrNull(machine, s.data));
-      },
-      snapshot: (s, io, mayBeCheckpoint = false) => beginSnapshot(s, of(s, io), mayBeCheckpoint),
+      askHash: (s, io) => reportState(s, io, of(s, io)),
+      snapshot: (s, io, mayBeCheckpoint = false) => beginSnapshot(s, io, of(s, io), mayBeCheckpoint),
       slice: (s, io) => sliceSnapshot(s, io, of(s, io)),
       dropSnapshot(s) {
         s.taking = null;
@@ -101,6 +97,7 @@ export const machineHost = <State, Command, Answer, Query, Result>(
     machine,
     slicing: slicingOf(machine),
     onVolume: machine.onVolume?.bind(machine),
+    stopsOnFault: stopsOnFault(machine),
     limits,
     hashEvery,
     rules: { ...hostRules, ...rules },

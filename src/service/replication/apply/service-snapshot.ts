@@ -111,11 +111,16 @@ const takeSessionChunk = (sessions: ClientSessions<unknown>): ClientSessions<unk
 };
 
 /** The next chunk of a snapshot, and whether it is the last one. */
+export interface NextChunk {
+  readonly chunk: SnapshotChunk;
+  readonly isLast: boolean;
+}
+
 export const nextChunk = <State>(
   taking: OutgoingSnapshot<State>,
   slicing: Slicing<State>,
   { name, version }: MachineVersion,
-): { readonly chunk: SnapshotChunk; readonly isLast: boolean } => {
+): NextChunk => {
   const { sessions, addresses, timeMs, timeline, urls, checkpoint } = taking;
   taking.number++;
   if (taking.number === 1)

@@ -5,6 +5,8 @@ import { heldPosition, wakeQueries } from "./answers.ts";
 import { beginCheckpoint, sliceCheckpoint } from "./checkpoints.ts";
 import type { Host, HostIO, Settings } from "./host-options.ts";
 import { newTable, retireTable, settingsOn } from "./hosted-files.ts";
+import { reportDeadline } from "./machine-timers.ts";
+import { attemptSaving, checkedChunk, endSaving } from "./saving-faults.ts";
 import {
   addChunk,
   beginRestore,
@@ -15,15 +17,15 @@ import {
   takeSnapshot,
 } from "./service-snapshot.ts";
 
-export const beginSnapshot = (s: Host, { rules, slicing, machine }: Settings, mayBeCheckpoint: boolean): void => {
+export const beginSnapshot = (s: Host, io: HostIO, settings: Settings, mayBeCheckpoint: boolean): void => {
+  const { rules, slicing, machine } = settings;
   const { table } = s;
   const isCheckpoint = mayBeCheckpoint && table !== undefined;
-  const taking = takeSnapshot(
-    { ...s, sessions: rules.kept(s.sessions) },
-    s.index,
-    isCheckpoint ? machine.checkpointing! : slicing,
+  const service = { ...s, sessions: rules.kept(s.sessions) };
+  const taking = attemptSaving(s, io, settings, () =>
+    takeSnapshot(service, s.index, isCheckpoint ? machine.checkpointing! : slicing),
   );
-  s.taking = {
+  s.taking = taking && {
     ...taking,
     ...(table && { pin: pinOf(table) }),
     ...(isCheckpoint && { checkpoint: beginCheckpoint(table) }),
@@ -35,18 +37,20 @@ export const sliceSnapshot = (s: Host, io: HostIO, settings: Settings): void => 
   const { taking } = s;
   if (taking === null) return;
   if (taking.checkpoint !== undefined) return sliceCheckpoint(s, io, settings, taking);
-  const { machine, slicing } = settings;
   const { index, number } = taking;
-  const { chunk, isLast } = nextChunk(taking, slicing, machine);
-  if (isLast) s.taking = null;
-  io.up.sliced(index, number, chunk, isLast);
+  const next = attemptSaving(s, io, settings, () =>
+    checkedChunk(settings, nextChunk(taking, settings.slicing, settings.machine)),
+  );
+  if (next === null) return;
+  if (next.isLast) endSaving(s, settings);
+  io.up.sliced(index, number, next.chunk, next.isLast);
 };
 
 /** Replaces the state by a completely restored snapshot. */
 const installSnapshot = (
   s: Host,
   io: HostIO,
-  { machine }: Settings,
+  settings: Settings,
   index: number,
   { data, sessions, addresses, timeMs, timeline, urls, table }: IncomingSnapshot<unknown, unknown>,
 ): void => {
@@ -60,10 +64,12 @@ const installSnapshot = (
   if (urls !== undefined) s.urls = urls;
   s.index = index;
   if (table === undefined) s.lastHash = null;
+  delete s.savingFault;
+  delete s.passTimeFault;
   s.incoming = null;
   io.mark("a restored snapshot");
   io.up.restored(index, timeMs);
-  if (machine.dueMs !== undefined) io.up.due(machine.dueMs(data));
+  reportDeadline(s, io, settings);
   io.up.addresses(new Map(addresses));
 };
 

@@ -10,7 +10,7 @@ import { spaceReportsFeature } from "../entry.ts";
 import { lacksState } from "./repair.ts";
 import type { Replica, ReplicaIO, Settings } from "./replica-options.ts";
 import { everyMemberKnows, snapshotInterval } from "./replica-state.ts";
-import { abandonSnapshot, beginSnapshot, snapshotFits, takesCheckpoints } from "./snapshots.ts";
+import { abandonSnapshot, beginSnapshot, maySnapshot, takesCheckpoints } from "./snapshots.ts";
 import {
   diskSpaceOf,
   newSpace,
@@ -111,7 +111,7 @@ const decide = (s: Replica, io: ReplicaIO, settings: Settings, measure: StateMea
   // Count unused files only if some were released since the last snapshot began. Files that the last snapshot did not
   // free are held by a transfer, and another snapshot would not free them either.
   const freedBytes = (s.hasUnusedFiles === true ? unusedBytes : 0) + shrunkBytes;
-  const isPossible = s.applied > 0 && !space.isRestoring && !lacksState(s) && snapshotFits(s, io, settings);
+  const isPossible = s.applied > 0 && !space.isRestoring && !lacksState(s) && maySnapshot(s, io, settings);
   // A snapshot doesn't discard an entry that is not applied yet, so the need may last.
   const isRepair = disk.needsSnapshot === true && space.checks >= (space.repairsFrom ?? 0);
   if (space.hurry !== "saving" && isPossible && (isRepair || isWorthwhile(s, io, settings, disk, freedBytes))) {
@@ -166,5 +166,5 @@ export const onMeasured = (s: Replica, io: ReplicaIO, settings: Settings, measur
 export const onPassWithoutSpace = (s: Replica, io: ReplicaIO, settings: Settings, index: number): void => {
   if (s.space !== undefined || s.takingAt !== null || !takesCheckpoints(s, io, settings)) return;
   const isLong = s.weight - s.snapshotWeight >= quietShare * snapshotInterval(s, settings.snapshotEvery);
-  if (isLong || s.hasUnusedFiles === true) beginSnapshot(s, io, settings, index);
+  if ((isLong || s.hasUnusedFiles === true) && maySnapshot(s, io, settings)) beginSnapshot(s, io, settings, index);
 };

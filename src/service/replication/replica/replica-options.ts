@@ -94,7 +94,16 @@ export type ReplicaSpec<Command, Answer, Query, Result> = {
   };
   state: ReplicaState<Query>;
   disk: { files: FileStore | null };
-  timers: { space: []; count: []; slice: []; serve: []; part: [id: number]; progress: []; catchUp: [] };
+  timers: {
+    space: [];
+    count: [];
+    slice: [];
+    serve: [];
+    part: [id: number];
+    progress: [];
+    catchUp: [];
+    retrySnapshot: [];
+  };
   later: { chunk: [] };
 };
 

@@ -21,9 +21,7 @@ export interface ReplicaStatus {
   /** The hash of the state right after the index `hashedAt`. Null if the state cannot be hashed. */
   readonly stateHash: number | null;
   readonly hashedAt: number;
-  /**
-   * Why the state cannot be hashed, or null. A replica with such a state crashes at its next snapshot at the latest.
-   */
+  /** Why the state cannot be hashed or saved, or why `passTime` or `dueMs` fails. Null if the state machine works. */
   readonly stateFault: string | null;
   /** The members, as far as this replica knows. */
   readonly configuration: Configuration;

@@ -203,6 +203,8 @@ export interface ReplicaState<Query> {
   /** The index of the last durable snapshot, and of the snapshot in progress. */
   snapshotAt: number;
   takingAt: number | null;
+  /** Set from a snapshot that failed until one succeeds. No snapshot begins while the replica waits for `delayMs`. */
+  snapshotRetry?: { readonly delayMs: number; isWaiting: boolean };
   /** Set once this replica has taken or restored a checkpoint. */
   hasCheckpoint?: true;
   /** Set if the state machine has released files since the last snapshot began. Only a new snapshot frees them. */

@@ -29,10 +29,12 @@ import {
   onRestored,
   onSliced,
   onSnapshotChunk,
+  onSnapshotFailed,
   onSnapshotSaved,
   onUnusedFiles,
   openFiles,
   prepareStop,
+  retrySnapshot,
   snapshotNow,
 } from "./snapshots.ts";
 import { onDiskSpace, onSpacePeer, onSpaceReport } from "./space.ts";
@@ -93,6 +95,7 @@ const machineHandlers = (settings: Settings): Handlers["machine"] => ({
   position: (s, io, position, clients) => reportProgress(s, io, settings, position, clients),
   sliced: (s, io, index, number, chunk, isLast) => onSliced(s, io, settings, index, number, chunk, isLast),
   slicedWithFiles: (s, io, index, number, chunk, files) => onSliced(s, io, settings, index, number, chunk, true, files),
+  snapshotFailed: onSnapshotFailed,
   unusedFiles: onUnusedFiles,
   measured: (s, io, measure) => onMeasured(s, io, settings, measure),
   restored: onRestored,
@@ -195,6 +198,7 @@ export const serviceReplica = <Command, Answer, Query, Result>(
           countTime(s, io, settings);
         },
         slice: (_s, io) => io.machine.slice(),
+        retrySnapshot: (s, io) => retrySnapshot(s, io, settings),
         space: (s, io) => checkSpace(s, io, settings),
         serve: resumeAnswering,
         catchUp: retryCatchUp,

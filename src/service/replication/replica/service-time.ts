@@ -14,7 +14,7 @@ const dueIntervalMsMin = 10;
 const dueIntervalMsMax = 500;
 const intervalsPerTerm = 4;
 /** For a distant deadline, a change of leader loses at most this share of the time to live. */
-export const lostShareMax = 0.01;
+export const lostShareMax = 0.1;
 
 const dueIntervalMs = ({ dueMs, ledMs, executedMs }: Replica): number => {
   if (dueMs === Number.MAX_SAFE_INTEGER) return dueMs;

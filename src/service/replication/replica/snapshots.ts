@@ -44,11 +44,15 @@ const weightByBytes = (entry: Entry): number =>
 /**
  * Whether the disk has room for the rest of a snapshot, and for the unwritten file data that the snapshot waits for.
  */
-export const snapshotFits = ({ space }: Replica, io: ReplicaIO, { rules }: Settings): boolean => {
+const snapshotFits = ({ space }: Replica, io: ReplicaIO, { rules }: Settings): boolean => {
   if (space === undefined || !rules.checksRoomForSnapshot()) return true;
   const { freeBytes, reserveBytes, unwrittenBytes, floorBytes } = diskSpaceOf(io);
   return space.snapshotBytes - space.slicedBytes <= freeBytes + reserveBytes - unwrittenBytes - floorBytes;
 };
+
+/** Whether a snapshot may begin: it fits on the disk, and no snapshot has just failed. */
+export const maySnapshot = (s: Replica, io: ReplicaIO, settings: Settings): boolean =>
+  s.snapshotRetry?.isWaiting !== true && snapshotFits(s, io, settings);
 
 /** Passes files that the state machine has released to the log, which removes them once no snapshot needs them. */
 export const onUnusedFiles = (s: Replica, io: ReplicaIO, names: readonly string[]): void => {
@@ -76,7 +80,7 @@ export const abandonSnapshot = (s: Replica, io: ReplicaIO): void => {
   s.takingAt = null;
   s.snapshotWeight--;
   s.hasUnusedFiles = true;
-  s.space!.slicedBytes = 0;
+  if (s.space !== undefined) s.space.slicedBytes = 0;
   io.machine.dropSnapshot!();
   io.log.dropSnapshot?.();
 };
@@ -85,13 +89,31 @@ export const abandonSnapshot = (s: Replica, io: ReplicaIO): void => {
 export const countEntry = (s: Replica, io: ReplicaIO, settings: Settings, index: number, entry: Entry): void => {
   s.weight += Math.max(weightOf(entry), takesCheckpoints(s, io, settings) ? weightByBytes(entry) : 0);
   const isDue = s.takingAt === null && s.weight - s.snapshotWeight >= snapshotInterval(s, settings.snapshotEvery);
-  if (isDue && snapshotFits(s, io, settings)) beginSnapshot(s, io, settings, index);
+  if (isDue && maySnapshot(s, io, settings)) beginSnapshot(s, io, settings, index);
 };
 
 /** Starts a snapshot, unless one is in progress, the last one is up to date, or the disk has no room. */
 export const snapshotNow = (s: Replica, io: ReplicaIO, settings: Settings): void => {
-  if (s.takingAt === null && s.applied > s.snapshotAt && snapshotFits(s, io, settings))
+  if (s.takingAt === null && s.applied > s.snapshotAt && maySnapshot(s, io, settings))
     beginSnapshot(s, io, settings, s.applied);
+};
+
+const retryMsMin = 1_000;
+const retryMsMax = 60_000;
+
+/** The state can't be saved. The replica keeps its log, and tries again, since a later command may repair the state. */
+export const onSnapshotFailed = (s: Replica, io: ReplicaIO): void => {
+  abandonSnapshot(s, io);
+  const delayMs = s.snapshotRetry === undefined ? retryMsMin : Math.min(2 * s.snapshotRetry.delayMs, retryMsMax);
+  s.snapshotRetry = { delayMs, isWaiting: true };
+  io.timers.retrySnapshot.set(delayMs);
+  if (s.isStopping === true) io.up.stopPrepared!();
+};
+
+export const retrySnapshot = (s: Replica, io: ReplicaIO, settings: Settings): void => {
+  if (s.snapshotRetry === undefined) return;
+  s.snapshotRetry.isWaiting = false;
+  snapshotNow(s, io, settings);
 };
 
 /** Replaying fewer commands than this takes less time than starting a process, so a checkpoint would gain little. */
@@ -100,7 +122,7 @@ const commandsBeforeStopMin = 10_000;
 /** Takes a checkpoint if the next start would otherwise replay many commands. */
 export const prepareStop = (s: Replica, io: ReplicaIO, settings: Settings): void => {
   const isWorthIt = s.takingAt !== null || s.weight - s.snapshotWeight >= commandsBeforeStopMin;
-  if (!isWorthIt || !takesCheckpoints(s, io, settings) || !snapshotFits(s, io, settings)) return io.up.stopPrepared!();
+  if (!isWorthIt || !takesCheckpoints(s, io, settings) || !maySnapshot(s, io, settings)) return io.up.stopPrepared!();
   s.isStopping = true;
   if (s.takingAt === null) beginSnapshot(s, io, settings, s.applied);
 };
@@ -157,6 +179,7 @@ export const onSnapshotChunk = (
 ): void => {
   if (files !== undefined) s.hasCheckpoint = true;
   if (number === 0) s.takingAt = null;
+  delete s.snapshotRetry;
   // No snapshot may begin during the restore.
   s.snapshotWeight = s.weight;
   countChunk(s, number, chunk, isLast);
@@ -172,6 +195,7 @@ export const onSnapshotChunk = (
 export const onSnapshotSaved = (s: Replica, io: ReplicaIO, index: number): void => {
   s.snapshotAt = Math.max(s.snapshotAt, index);
   if (s.takingAt === index) s.takingAt = null;
+  delete s.snapshotRetry;
   if (s.space !== undefined) {
     const disk = diskSpaceOf(io);
     s.space.loggedAt = disk.loggedBytes;

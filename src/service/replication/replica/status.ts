@@ -33,4 +33,5 @@ export const reportStatus = (
   hashedAt: number,
   { hash, fault }: StateHash,
   stateSize: StateSize | null = null,
-): void => io.up.status({ ...statusOf(s, hashedAt, hash, fault), stateSize, watches: watchesOf(s) });
+  alarm: string | null = fault,
+): void => io.up.status({ ...statusOf(s, hashedAt, hash, alarm), stateSize, watches: watchesOf(s) });

@@ -51,11 +51,14 @@ const raftMetrics = ({
   snapshot,
   waiting,
   divergedAt,
+  stateFault,
+  leader,
   repair,
   watches = 0,
 }: ReplicaStatus) => ({
   role: roleNumbers[role],
   isLeader: role === "leader" ? 1 : 0,
+  hasLeader: leader === null ? 0 : 1,
   term,
   commitIndex: commit,
   appliedIndex: applied,
@@ -63,6 +66,7 @@ const raftMetrics = ({
   commandsWaiting: waiting,
   watches,
   diverged: divergedAt === null ? 0 : 1,
+  stateFault: stateFault === null ? 0 : 1,
   repairing: repair === undefined ? 0 : 1,
 });
 

@@ -6,6 +6,7 @@ import type { ReplicaEvent } from "../replica/replica-event.ts";
 import { ClusterLog, tickMs } from "./cluster-log.ts";
 import { RaftObserver } from "./raft-observer.ts";
 import type { ReplicaLog } from "./replica-log.ts";
+import { StateAlarm } from "./state-alarm.ts";
 import { StoreLog } from "./store-log.ts";
 
 /** Turns what one incarnation of a replica sees into lines of its log. */
@@ -15,6 +16,7 @@ export class ReplicaObserver {
   readonly store: StoreLog;
   readonly #configuration: ReplicaConfiguration;
   readonly #cluster: ClusterLog;
+  readonly #alarm: StateAlarm;
   readonly #askStatus: () => void;
   #timer: NodeJS.Timeout | undefined;
   #isStopped = false;
@@ -24,6 +26,7 @@ export class ReplicaObserver {
     this.#configuration = configuration;
     this.#askStatus = askStatus;
     this.#cluster = new ClusterLog(configuration.member, log);
+    this.#alarm = new StateAlarm(log, askStatus);
     this.raft = new RaftObserver(log.note, (view) => this.#isStopped || this.#cluster.onView(view));
     this.store = new StoreLog(log, (index) => this.raft.isCurrent(index));
   }
@@ -57,6 +60,7 @@ export class ReplicaObserver {
   onStatus(status: ReplicaStatus): void {
     if (this.#isStopped) return;
     if (this.#configuration.pbft !== undefined) this.#cluster.onView(status);
+    this.#alarm.onStatus(status.stateFault);
     if (this.store.needsSize && status.stateSize) this.store.onSize(status.stateSize);
   }
 
@@ -71,5 +75,6 @@ export class ReplicaObserver {
     // Both happen only with the key-value store, whose status is cheap.
     if (this.#configuration.pbft !== undefined || this.store.needsSize) this.#askStatus();
     this.#cluster.tick();
+    this.#alarm.tick();
   }
 }

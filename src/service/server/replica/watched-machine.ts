@@ -39,17 +39,25 @@ export const watchedMachine = (
   report: (error: unknown) => void,
   store?: StoreWatchers,
 ): AnyMachine => {
-  const watched = <T>(answer: () => T): T => {
+  const reported = <T>(call: () => T): T => {
     try {
-      const value = answer();
-      const why = machine.answersArePlain ? undefined : refusalOf(value, "answer");
-      if (why === undefined) return value;
-      throw new PlainDataError(why);
+      const value = call();
+      // An async function throws by a rejection, which would end the process if it had no handler.
+      if (value instanceof Promise) value.catch(report);
+      return value;
     } catch (error) {
       // The host reports damage to its files, and may repair it.
       if (!(error instanceof LogCorruptError)) report(error);
       throw error;
     }
+  };
+  const watched = <T>(answer: () => T): T => {
+    const value = reported(answer);
+    const why = machine.answersArePlain ? undefined : refusalOf(value, "answer");
+    if (why === undefined) return value;
+    const error = new PlainDataError(why);
+    report(error);
+    throw error;
   };
   const { parts, access } = machine;
   return wrappedMachine(machine, {
@@ -66,6 +74,8 @@ export const watchedMachine = (
       },
     }),
     ...(access && store && { access: watchedAccess(access, store.answers) }),
+    ...(machine.dueMs && { dueMs: (state) => reported(() => machine.dueMs!(state)) }),
+    ...(machine.passTime && { passTime: (state, timeMs) => reported(() => machine.passTime!(state, timeMs)) }),
     ...(store && {
       passTime(state, timeMs) {
         store.leases.onEntry();

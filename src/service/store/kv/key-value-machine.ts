@@ -4,6 +4,7 @@ import { coordinationFeature, hashCostsFeature } from "../../replication/entry.t
 import type { Volume } from "../../replication/files/volume.ts";
 import { withFiles } from "../../replication/files/with-files.ts";
 import type { MachineOnVolume, StateMachine, StateSize } from "../../replication/state-machine.ts";
+import { stoppingOnFault } from "../../replication/stops-on-fault.ts";
 import { acceptHashCosts, endTokens, storeAccess } from "../auth/store-access.ts";
 import { type Disk, defaultLayout, type Layout } from "../backend/stream.ts";
 import { checkRetention } from "../check-retention.ts";
@@ -86,6 +87,7 @@ export const storeOnVolume = (
   const disk: Disk = { ...layout, volume };
   const reader = { disk, limits: bounds, changesAfter: sharedChanges(disk, bounds.eventsMax) };
   return {
+    ...stoppingOnFault,
     name: "key-value store",
     version: 2,
     answersArePlain: true,

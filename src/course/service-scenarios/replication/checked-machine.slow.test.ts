@@ -1,0 +1,57 @@
+import { expect, it } from "vitest";
+import { assertHolds } from "../../../entries/testing.ts";
+import { replicate } from "./replicate.ts";
+
+/** A hold expires after `holdMs`, by default long after the end of a run. */
+const holds = (holdMs = 600_000) => ({
+  name: "holds",
+  version: 1,
+  init: () => ({ holds: new Map(), expired: 0 }),
+  apply({ holds }, seat, { timeMs }) {
+    if (holds.has(seat)) return "taken";
+    holds.set(seat, timeMs + holdMs);
+    return "held";
+  },
+  query: ({ holds }) => holds.size,
+  passTime(state, timeMs) {
+    for (const [seat, untilMs] of state.holds) if (untilMs <= timeMs && state.holds.delete(seat)) state.expired++;
+  },
+  dueMs: ({ holds }) => Math.min(...holds.values()),
+});
+
+const check = async (machine) => {
+  const calls = () => ({ kind: "execute", command: 1 });
+  await assertHolds(replicate(machine).scenario({ id: "test/holds", title: "Holds", calls, callsEach: 6 }), {
+    runs: 3,
+  });
+};
+
+const onExpiry = (change) => ({
+  ...holds(),
+  passTime(state, timeMs) {
+    if (timeMs >= holds().dueMs(state)) change(state);
+  },
+});
+const slicing = {
+  view: (state) => state,
+  slice: () => ({ chunk: [Number.NaN], next: null }),
+  restore: (state) => state,
+};
+
+it("a correct state machine with deadlines passes", () => check(holds()));
+
+it.for([
+  [onExpiry((state) => state.users.get(1)), "without further commands, the timers of the machine \"holds\" fail at service time 600"],
+  [onExpiry((state) => Object.assign(state, { expired: Number.NaN })), "state.expired: NaN"],
+  [{ ...holds(), dueMs: () => Number.NaN }, "dueMs must return a service time"],
+  [{ ...holds(), dueMs: undefined, passTime: (state) => state.users.get(1) }, "reading 'get'"],
+  [{ ...holds(), apply: (state) => void Object.assign(state, { expired: new Date(0) }) }, "an instance of Date"],
+  [{ ...holds(), slicing }, "NaN is not plain data"],
+  [{ ...holds(), slicing: { ...slicing, slice: () => JSON.parse("{") } }, "JSON"],
+])("a fault that raises the alarm on a real replica is a violation (%#)", async ([machine, cause]) => {
+  await expect(check(machine)).rejects.toThrow(new RegExp(`violate[\\s\\S]*${cause.replaceAll(" ", "\\s+")}`));
+});
+
+it("a deadline that passes within a run leaves linearizability undecided, and not violated", async () => {
+  await expect(check(holds(20))).rejects.toThrow(/undecided[\s\S]*may\s+depend\s+on\s+the\s+service\s+time/);
+});

@@ -1,0 +1,240 @@
+import { existsSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import { describe, expect, it } from "vitest";
+import { testCluster } from "../../../src/entries/testing.ts";
+import { hashPlain53 } from "../../../src/model/index.ts";
+import { ServiceConnection } from "../../../src/service/client/index.ts";
+import { DiskFullError, LogCorruptError, nodeFiles } from "../../../src/service/host/index.ts";
+import { replicatedService, withFiles } from "../../../src/service/replication/index.ts";
+import { eventText, readReplicaConfiguration } from "../../../src/service/server/index.ts";
+import { keyValueMachine } from "../../../src/service/store/index.ts";
+import { fillingFiles } from "../../chaos/harness/filling-files.ts";
+import { until } from "../../support/until.ts";
+import { quorateHere } from "../cli/command.ts";
+import { faultyMachine } from "./faulty-machine.mjs";
+import { LocalReplicas } from "./local-replicas.ts";
+
+const start = async (machine, { replicas = 1, ...more } = {}) => {
+  const lines = [];
+  const local = await LocalReplicas.start({
+    replicas,
+    service: replicatedService(machine, { hashEvery: 8, replica: { snapshotEvery: 10 } }),
+    raft: { entriesKept: 2 },
+    onEvent: (event) => lines.push(event.text ?? eventText(event)),
+    ...more,
+  });
+  const { clusterFile } = local.cluster;
+  const client = await ServiceConnection.open({ cluster: clusterFile, timeoutMs: 60_000 });
+  return {
+    local,
+    client,
+    lines,
+    status: (id = 0) => local.servers.get(id).status(),
+    async send(count) {
+      for (let sent = 0; sent < count; sent++) await client.execute("count");
+    },
+    async restart(id = 0) {
+      await local.stopOne(id);
+      await local.startOne(id);
+    },
+    async [Symbol.asyncDispose]() {
+      await client.close();
+      await local[Symbol.asyncDispose]();
+      expect(local.failures).toEqual([]);
+    },
+  };
+};
+
+const inOneChunk = {
+  view: (state) => ({ ...state }),
+  slice: (view) => ({ chunk: view, next: null }),
+  restore: (_state, chunk) => ({ ...chunk }),
+};
+const hashed = { ...faultyMachine, hash: ({ count }) => count };
+
+describe.concurrent("a state that can't be saved", () => {
+  it.for([
+    ["NaN", faultyMachine, "state.value: NaN is not plain data"],
+    ["Date", faultyMachine, "state.value: an instance of Date"],
+    ["an integer key", faultyMachine, 'state.value["7"]: an integer-like key'],
+    ["a cycle", faultyMachine, "or a cycle"],
+    ["a list of 98", faultyMachine, "deeper than 100 levels"],
+    ["NaN", hashed, "state.value: NaN"],
+    ["NaN", { ...faultyMachine, slicing: inOneChunk }, "chunk.value: NaN"],
+    ["Date", withFiles(() => ({ ...hashed, slicing: inOneChunk, checkpointing: inOneChunk })), "chunk.value: an inst"],
+    [
+      "Date",
+      { ...hashed, slicing: { ...inOneChunk, view: (state) => ({ ...state, text: state.value.toFixed(1) }) } },
+      'the machine "faulty" fails in a snapshot: state.value.toFixed is not a function',
+    ],
+  ])("%s raises the alarm, also after a restart, until a command repairs it (%#)", async ([value, machine, cause]) => {
+    await using cluster = await start(machine);
+    await cluster.client.execute(value);
+    await cluster.send(25);
+    await cluster.restart();
+    await cluster.send(1);
+    expect(await until(() => cluster.status().stateFault)).toContain(cause);
+    expect(cluster.status().snapshot).toBe(0);
+    await cluster.client.execute("repair");
+    await until(() => cluster.status().snapshot > 0);
+    expect(cluster.status().stateFault).toBeNull();
+    await cluster.restart();
+    expect(await cluster.client.query(null)).toMatchObject({ count: 28 });
+  });
+
+  it("the log and the metrics show the alarm before any snapshot is due, and the log shows its end", async () => {
+    await using cluster = await start(faultyMachine);
+    await cluster.client.execute("NaN");
+    await until(() => cluster.lines.some((line) => /^ALARM: .* state\.value: NaN/.test(line)));
+    const { host, port } = readReplicaConfiguration(cluster.local.cluster.replicaFiles.get(0)).admin;
+    expect(await (await fetch(`http://${host}:${port}/metrics`)).text()).toContain("\nquorate_state_fault 1\n");
+    expect(cluster.status().stateHash).toBe(hashPlain53({ count: 1, value: Number.NaN, dueMs: null, failures: 0 }));
+    await cluster.client.execute("repair");
+    await until(() => cluster.lines.includes("the alarm of the state machine has ended"));
+  });
+
+  it("a follower that lags catches up from the last snapshot and the uncut log", async () => {
+    await using cluster = await start(faultyMachine, { replicas: 3 });
+    // The deepest state that raises no alarm must fit into the log's records and the messages.
+    await cluster.client.execute("a list of 93");
+    const lagging = [0, 1, 2].find((id) => cluster.status(id).role !== "leader");
+    await cluster.local.stopOne(lagging);
+    await cluster.send(30);
+    await cluster.client.execute("Date");
+    await cluster.send(30);
+    await cluster.local.startOne(lagging);
+    expect(await until(() => cluster.status(lagging).stateFault)).toContain("Date");
+    const { snapshot } = cluster.status(lagging);
+    expect(cluster.lines.join("\n")).toContain("has received a snapshot");
+    await cluster.client.execute("repair");
+    for (const id of [0, 1, 2]) await until(() => cluster.status(id).snapshot > snapshot + 30);
+    await until(() => new Set([0, 1, 2].map((id) => cluster.status(id).stateHash)).size === 1);
+  });
+
+  it("if the uncut log fills the disk, the replica serves reads, and takes a repair that may use the reserve", async () => {
+    const disk = fillingFiles(nodeFiles, DiskFullError);
+    await using cluster = await start(faultyMachine, { storage: { files: disk.files, segmentBytes: 64 * 1024 } });
+    await cluster.client.execute("NaN");
+    await cluster.send(20);
+    await sleep(1_500);
+    disk.setSpace("full");
+    const write = () => cluster.client.execute("x".repeat(10_000)).catch((error) => error.why);
+    await until(async () => (await write()) === "disk full");
+    expect(cluster.status()).toMatchObject({ snapshot: 0, stateFault: expect.stringContaining("NaN") });
+    const { count } = await cluster.client.query(null);
+    expect(await cluster.client.execute("repair")).toBe(count + 1);
+    await until(() => cluster.status().snapshot > 0);
+    await cluster.restart();
+    expect(await cluster.client.query(null)).toMatchObject({ count: count + 1 });
+  });
+
+  it.for([
+    [({ value }) => value, "hash: NaN is not plain data"],
+    [({ value }) => Number(BigInt(value)), "cannot hash its state: The number NaN cannot be converted"],
+  ])("a custom hash that fails raises the alarm, and the status has no hash (%#)", async ([hash, cause]) => {
+    const slicing = { ...inOneChunk, view: (state) => ({ ...state, value: 0 }) };
+    await using cluster = await start({ ...faultyMachine, hash, slicing });
+    await cluster.client.execute("NaN");
+    await cluster.send(20);
+    expect(cluster.status()).toMatchObject({ stateHash: null, stateFault: expect.stringContaining(cause) });
+  });
+
+  it("a query in parts fails if the state has no view", async () => {
+    const parts = { part: () => ({ result: 1, next: 1 }), join: (all) => all };
+    await using cluster = await start({ ...faultyMachine, parts });
+    await cluster.client.execute("NaN");
+    await expect(cluster.client.query(null)).rejects.toMatchObject({ why: "machine failed" });
+  });
+
+  it("a test cluster that ends with the alarm fails its test", async () => {
+    const cluster = await testCluster(replicatedService(faultyMachine), { replicas: 1 });
+    await cluster.client.execute("NaN");
+    await expect(cluster.close()).rejects.toThrow("state.value: NaN");
+  });
+});
+
+it.for([faultyMachine, { ...faultyMachine, slicing: inOneChunk }])(
+  "a backup of a state that can't be saved is refused, with the path (%#)",
+  async (machine) => {
+    await using cluster = await start(machine);
+    await cluster.client.execute("NaN");
+    const { clusterFile } = cluster.local.cluster;
+    const backup = join(dirname(clusterFile), "backup");
+    const { status, stderr } = await quorateHere(["snapshot", "save", backup, "--cluster", clusterFile]);
+    expect([status, stderr, existsSync(backup)]).toEqual([64, expect.stringContaining(".value: NaN"), false]);
+  },
+);
+
+/** The entries that an idle service writes in a second. With a deadline that is due, it would write ten. */
+const idleEntries = async (cluster, id = 0) => {
+  const before = cluster.status(id).applied;
+  await sleep(1_000);
+  return cluster.status(id).applied - before;
+};
+
+describe.concurrent("timers that fail", () => {
+  it("the changes of a passTime that throws stay, on all replicas and in a replay, and it causes no entries", async () => {
+    await using cluster = await start(faultyMachine, { replicas: 3 });
+    await cluster.client.execute("deadline");
+    expect(await until(() => cluster.status().stateFault)).toContain('"faulty" fails in passTime: no such user');
+    expect(await idleEntries(cluster)).toBeLessThan(3);
+    await cluster.send(25);
+    await cluster.client.execute("repair");
+    const result = await cluster.client.query(null);
+    expect(result.failures).toBeGreaterThan(26);
+    await cluster.restart();
+    await cluster.client.execute("count");
+    const stateHash = hashPlain53({ count: 28, value: 0, dueMs: null, failures: result.failures });
+    for (const id of [0, 1, 2])
+      await until(() => cluster.status(id).stateHash === stateHash && cluster.status(id).stateFault === null);
+    expect(cluster.lines.join("\n")).toMatch(/the state machine failed: .*no such user/);
+  });
+
+  it.for([
+    [() => undefined, null],
+    [() => null, null],
+    [() => Math.min(), null],
+    [() => Number.NaN, "but not NaN"],
+    [() => new Date(0), "but not a value of type object"],
+    [({ holds }) => holds.size, "fails in dueMs: Cannot read properties of undefined"],
+  ])("nothing is due if dueMs is %s", async ([dueMs, cause]) => {
+    await using cluster = await start({ ...faultyMachine, dueMs });
+    await cluster.send(1);
+    expect(await idleEntries(cluster)).toBeLessThan(3);
+    expect(cluster.status().stateFault).toEqual(cause && expect.stringContaining(cause));
+  });
+
+  it("an async function that throws is logged, and doesn't end the process", async () => {
+    const fail = (where) => () => Promise.reject(new Error(`in ${where}`));
+    await using cluster = await start({ ...faultyMachine, apply: fail("apply"), passTime: fail("passTime") });
+    await expect(cluster.client.execute("count")).rejects.toMatchObject({ why: "machine failed" });
+    await until(() => ["in apply", "in passTime"].every((text) => cluster.lines.join().includes(text)));
+  });
+});
+
+describe.concurrent("faults that stop a replica", () => {
+  it.for([
+    ["a storage error in passTime", faultyMachine, new LogCorruptError("broken")],
+    ["any error in the store's passTime", keyValueMachine(), new Error("broken")],
+  ])("%s", async ([_name, machine, error]) => {
+    let isBroken = false;
+    const passTime = () => {
+      if (isBroken) throw error;
+    };
+    await using cluster = await start({ ...machine, passTime });
+    await cluster.client.execute("count");
+    isBroken = true;
+    void cluster.client.execute("count").catch(() => undefined);
+    expect((await until(() => cluster.local.failures.shift())).message).toContain("broken");
+  });
+
+  it("an error in the restore of a snapshot", async () => {
+    await using cluster = await start({ ...faultyMachine, slicing: { ...inOneChunk, restore: () => JSON.parse("{") } });
+    await cluster.send(12);
+    await until(() => cluster.status().snapshot > 0);
+    const refusal = await cluster.restart().catch((error) => error);
+    expect((refusal ?? (await until(() => cluster.local.failures[0]))).message).toContain("JSON");
+    cluster.local.failures.length = 0;
+  });
+});
