@@ -21,7 +21,7 @@ const page = "studio/page/main";
 /** The modules with which each use begins. */
 const uses = {
   help,
-  client: ["entries/client", "service/client/pbft/client-stack", ...command("store/kv/kv", "operate/status")],
+  client: ["entries/client", "service/client/pbft/client-stack", ...command("store/kv/kv", "operate/status/status")],
   serve: [...command("operate/serve"), "service/server/frontends/etcd/listener/etcd-endpoint"],
   run,
   worker,

@@ -19,7 +19,9 @@ type Cluster = readonly [Samples, Samples, Samples];
 const healthy: Samples = {
   up: 1,
   quorate_is_leader: 0,
+  quorate_has_leader: 1,
   quorate_diverged: 0,
+  quorate_state_fault: 0,
   quorate_space_low: 0,
   quorate_writes_refused: 0,
   quorate_behind_for_space: 0,
@@ -58,7 +60,9 @@ const follower = (samples: Samples): Cluster => [leader, samples, {}];
 /** The alerts that fire for a cluster, after 30 minutes by default. */
 const cases: readonly (readonly [alerts: readonly string[], cluster: Cluster, minutes?: number])[] = [
   [[], [leader, {}, {}], 1_500],
-  [["NoLeader"], [{}, {}, {}]],
+  [["NoLeader"], [{ quorate_has_leader: 0 }, {}, {}]],
+  [["ReplicaCutOff"], follower({ quorate_has_leader: 0 })],
+  [["StateFault"], follower({ quorate_state_fault: 1 })],
   [
     ["NoLeader", "ReplicaDown"],
     [down, down, down],

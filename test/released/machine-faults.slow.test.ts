@@ -3,6 +3,7 @@ import { fileURLToPath } from "node:url";
 import { expect, it } from "vitest";
 import { ServiceConnection } from "../../src/service/client/index.ts";
 import { readReplicaConfiguration } from "../../src/service/server/index.ts";
+import type { ReplicaReport } from "../../src/service/wire/index.ts";
 import { until } from "../support/until.ts";
 import { MixedCluster } from "./mixed-cluster.ts";
 import { changeFile } from "./release.ts";
@@ -17,13 +18,13 @@ it("faults of a state machine stop only a replica of 0.5.0, which replays them o
   }
   await Promise.all([cluster.start(0, "released"), cluster.start(1, "current"), cluster.start(2, "current")]);
   await using client = await ServiceConnection.open({ cluster: cluster.cluster.clusterFile, timeoutMs: 120_000 });
-  const agreed = (isAwaited = () => true) =>
+  const agreed = (isAwaited: (report: ReplicaReport) => unknown = () => true) =>
     until(async () => {
-      const reports = [...(await client.status()).values()];
-      const hashes = new Set(reports.map((report) => `${report?.hashedAt} ${report?.stateHash}`));
-      return !reports.includes(null) && hashes.size === 1 && reports.every(isAwaited) && reports;
+      const reports = [...(await client.status()).values()].filter((report) => report !== null);
+      const hashes = new Set(reports.map((report) => `${report.hashedAt} ${report.stateHash}`));
+      return reports.length === 3 && hashes.size === 1 && reports.every(isAwaited) && reports;
     });
-  const upgradeAfter = async (cause) => {
+  const upgradeAfter = async (cause: string) => {
     await until(() => cluster.outputOf(0).includes(cause));
     await cluster.stop(0);
     await cluster.start(0, "current");
@@ -34,7 +35,7 @@ it("faults of a state machine stop only a replica of 0.5.0, which replays them o
 
   await client.execute("NaN");
   const [withNaN] = await agreed();
-  expect(withNaN.stateHash).not.toBeNull();
+  expect(withNaN!.stateHash).not.toBeNull();
   for (let count = 0; count < 35; count++) await client.execute("count");
   await upgradeAfter("state.value: NaN");
 

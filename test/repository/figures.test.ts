@@ -30,7 +30,7 @@ const figures: Readonly<Record<string, readonly Figure[]>> = {
   "reference/log.md": [
     ["for at least {a second}, it was suspended", "service/server/log/cluster-log.ts", "pauseMsMin"],
     [
-      "no connection in the first {5 s}",
+      "no connection for {5 s}",
       "service/server/log/cluster-log.ts",
       "outageTicks",
       constantOf("service/server/log/cluster-log.ts", "tickMs"),
@@ -200,7 +200,7 @@ const figures: Readonly<Record<string, readonly Figure[]>> = {
     ["can create {1,024} revisions at once", "service/replication/replica/replica-state.ts", "entryCommandsMax"],
     ["renews the lease {four} times per", "service/store/coordinator/claims.ts", "renewalsPerTtl"],
     ["the default is {10 s}", "service/client/coordination/lease.ts", "ttlMs"],
-    ["for a long lease {1 %} of its time to live", "service/replication/replica/service-time.ts", "lostShareMax"],
+    ["plus up to {10 %} of its time to live", "service/replication/replica/service-time.ts", "lostShareMax"],
     ["`timeoutMs`, {10 s} by default", "service/client/connection/service-connection.ts", "timeoutMs"],
   ],
   "verify/databases.md": [

@@ -174,7 +174,7 @@ export const commandGroups: readonly CommandGroup[] = [
       {
         name: "status",
         summary: "show the leader and the state of each replica",
-        load: async () => (await import("./operate/status.ts")).declareStatus,
+        load: async () => (await import("./operate/status/status.ts")).declareStatus,
       },
       {
         name: "member",

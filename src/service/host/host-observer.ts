@@ -1,7 +1,8 @@
 import type { NodeId } from "../../model/index.ts";
+import type { Address } from "./address.ts";
 import type { NodeHostOptions } from "./node-host-options.ts";
 
-/** Receives what a host measures, for the metrics of a server. */
+/** Receives what a host measures, for the metrics and the log of a server. */
 export interface HostObserver {
   /** A batch was written and synced to the log. */
   onSync(ms: number): void;
@@ -9,6 +10,8 @@ export interface HostObserver {
   onRoundTrip(peer: NodeId, ms: number): void;
   /** A message was dropped, because the peer is not connected. */
   onSendFailed(peer: NodeId): void;
+  /** An attempt to connect to a peer has failed. There is no `why` if the handshake ended without an error. */
+  onDialFailed(peer: NodeId, address: Address, why: string | undefined): void;
 }
 
 /** A symbol, so that the observer is not among the public options. */

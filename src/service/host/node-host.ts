@@ -47,6 +47,7 @@ export class NodeHost<P extends Port = Port> implements AsyncDisposable {
   readonly #sessionChannels: readonly number[];
   readonly #monitor: HostMonitor;
   #certificateTimer: NodeJS.Timeout | undefined;
+  #certificateCheck: Promise<void> | null = null;
   #address: Address = { host: "", port: 0 };
   #addresses: ReadonlyMap<NodeId, Address>;
   #isBooted = false;
@@ -299,8 +300,13 @@ export class NodeHost<P extends Port = Port> implements AsyncDisposable {
     for (const channel of this.#sessionChannels) this.#steps.deliver(this.#options.self, channel, null, change);
   }
 
+  /** Only one check is pending at a time, so that a volume that hangs doesn't take the threads of the log's writes. */
   #checkCertificates(): void {
-    this.reloadCertificates().catch((error: Error) => this.#emit({ kind: "certificates refused", error }));
+    this.#certificateCheck ??= this.reloadCertificates()
+      .catch((error: Error) => this.#emit({ kind: "certificates refused", error }))
+      .finally(() => {
+        this.#certificateCheck = null;
+      });
   }
 
   #emit(event: HostEvent): void {

@@ -77,10 +77,12 @@ export interface ReplicaReport extends ReplicaStatus {
   readonly start: string;
   /** The client addresses of the members that this replica knows, from its configuration file and the log. */
   readonly endpoints: readonly { readonly id: number; readonly client: string }[];
-  /** The addresses at which this replica reaches the members. Not reported before release 0.5.0. */
+  /** Where this replica reaches the other members, and listens for them. Not reported before release 0.5.0. */
   readonly peers?: readonly { readonly id: number; readonly peer: string }[];
   /** Members that this replica refuses, or that refuse it, with the reason. Not reported by older releases. */
   readonly unlinked?: readonly { readonly id: number; readonly why: string }[];
+  /** Members that are not connected, each with its address and the last error. Not reported before release 0.6.0. */
+  readonly unreached?: readonly { readonly id: number; readonly why: string }[];
   /** It has an etcd listener. Not reported before release 0.4.0. */
   readonly servesEtcd?: true;
   /** The voters that a replica with a new data directory waits for. Absent once the cluster is founded. */

@@ -1,5 +1,4 @@
-import { connect, type Socket } from "node:net";
-import type { Address } from "../host/index.ts";
+import { connect, type Socket, type TcpNetConnectOpts } from "node:net";
 
 /** Receives the bytes of one read. They are valid only during the call. */
 type Reader = (bytes: Uint8Array, length: number) => void;
@@ -13,7 +12,7 @@ const readers = new WeakMap<Socket, { read: Reader }>();
  * Node offers such reads neither for accepted connections nor for TLS over an open socket. Bytes that arrive before
  * `onBytes` is called are dropped, so the peer must not send first.
  */
-export const connectWithDirectReads = ({ host, port }: Address): Socket => {
+export const connectWithDirectReads = (options: TcpNetConnectOpts): Socket => {
   shared ??= Buffer.allocUnsafeSlow(64 * 1024);
   const buffer = shared;
   const reader: { read: Reader } = { read: () => undefined };
@@ -21,7 +20,7 @@ export const connectWithDirectReads = ({ host, port }: Address): Socket => {
     reader.read(buffer, length);
     return true;
   };
-  const socket = connect({ host, port, onread: { buffer, callback } });
+  const socket = connect({ ...options, onread: { buffer, callback } });
   readers.set(socket, reader);
   return socket;
 };

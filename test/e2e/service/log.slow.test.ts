@@ -12,10 +12,11 @@ import {
   readReplicaConfiguration,
 } from "../../../src/service/server/index.ts";
 import { slowMsMin } from "../../../src/service/server/log/request-log.ts";
-import { logText } from "../../../src/service/server/replica/event-text.ts";
+import { eventText, logText } from "../../../src/service/server/replica/event-text.ts";
 import { keyValueMachine } from "../../../src/service/store/index.ts";
 import { addressText } from "../../../src/service/wire/index.ts";
 import { LocalReplicas } from "./local-replicas.ts";
+import { commandAnswer } from "./transcript.ts";
 
 /** The lines of all replicas, without the ports of clients. */
 const recording = () => {
@@ -36,6 +37,27 @@ const single = async (options: Partial<ReplicaServerOptions>) => {
     ).json();
   return { replicas, call, client: members[0]!.client };
 };
+
+it("a planned restart of each replica, the leader among them, warns of nothing", async () => {
+  const warnings: (string | null)[] = [];
+  await using replicas = await LocalReplicas.start({
+    open: false,
+    onEvent: (event) => warnings.push(eventText(event)),
+  });
+  await using client = await KeyValueClient.open({ cluster: replicas.cluster.clusterFile, timeoutMs: 60_000 });
+  const awaitCluster = () => expect.poll(() => commandAnswer(replicas, "status --strict")).not.toContain("quorate:");
+  await awaitCluster();
+  await client.connection.transferLeadership(0);
+  warnings.length = 0;
+  for (const id of [0, 1, 2]) {
+    await client.put("key", "value");
+    await replicas.stopOne(id);
+    await replicas.startOne(id);
+    await awaitCluster();
+  }
+  // A busy machine may be slow, which is worth a warning.
+  expect(warnings.filter((text) => text !== null && !/did not run|slow request|disk stalled/.test(text))).toEqual([]);
+});
 
 it("the log tells of a handover, a lost majority, its return, and changes of members", async () => {
   const { lines, onEvent, has } = recording();
@@ -60,7 +82,7 @@ it("the log tells of a handover, a lost majority, its return, and changes of mem
     "stopped",
   ])
     await has(text);
-  await has(`lost the connection to replica ${first}: it was closed`);
+  await has(`replica ${first} stops, as requested`);
   const second = leaderOf();
   await replicas.stopOne(second);
   await has(`lost its leader, replica ${second}`);

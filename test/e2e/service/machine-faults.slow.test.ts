@@ -5,33 +5,47 @@ import { describe, expect, it } from "vitest";
 import { testCluster } from "../../../src/entries/testing.ts";
 import { hashPlain53 } from "../../../src/model/index.ts";
 import { ServiceConnection } from "../../../src/service/client/index.ts";
-import { DiskFullError, LogCorruptError, nodeFiles } from "../../../src/service/host/index.ts";
-import { replicatedService, withFiles } from "../../../src/service/replication/index.ts";
-import { eventText, readReplicaConfiguration } from "../../../src/service/server/index.ts";
+import { DiskFullError, nodeFiles } from "../../../src/service/host/index.ts";
+import {
+  replicatedService,
+  type Slicing,
+  type StateMachine,
+  withFiles,
+} from "../../../src/service/replication/index.ts";
+import { readReplicaConfiguration } from "../../../src/service/server/index.ts";
+import { logText } from "../../../src/service/server/replica/event-text.ts";
 import { keyValueMachine } from "../../../src/service/store/index.ts";
 import { fillingFiles } from "../../chaos/harness/filling-files.ts";
 import { until } from "../../support/until.ts";
 import { quorateHere } from "../cli/command.ts";
-import { faultyMachine } from "./faulty-machine.mjs";
+import { faultyMachine as untyped } from "./faulty-machine.mjs";
 import { LocalReplicas } from "./local-replicas.ts";
 
-const start = async (machine, { replicas = 1, ...more } = {}) => {
-  const lines = [];
+type State = { count: number; value: number; holds?: Map<number, number> };
+type Machine = StateMachine<State, string, number, null, unknown>;
+
+const faultyMachine = untyped as unknown as Machine;
+
+const start = async (machine: Machine, { replicas = 1, ...more }: Parameters<typeof LocalReplicas.start>[0] = {}) => {
+  const lines: (string | null)[] = [];
   const local = await LocalReplicas.start({
     replicas,
     service: replicatedService(machine, { hashEvery: 8, replica: { snapshotEvery: 10 } }),
     raft: { entriesKept: 2 },
-    onEvent: (event) => lines.push(event.text ?? eventText(event)),
+    onEvent: (event) => lines.push(logText(event)),
     ...more,
   });
   const { clusterFile } = local.cluster;
-  const client = await ServiceConnection.open({ cluster: clusterFile, timeoutMs: 60_000 });
+  const client = await ServiceConnection.open<string, number, null, { count: number; failures: number }>({
+    cluster: clusterFile,
+    timeoutMs: 60_000,
+  });
   return {
     local,
     client,
     lines,
-    status: (id = 0) => local.servers.get(id).status(),
-    async send(count) {
+    status: (id = 0) => local.servers.get(id)!.status(),
+    async send(count: number) {
       for (let sent = 0; sent < count; sent++) await client.execute("count");
     },
     async restart(id = 0) {
@@ -46,15 +60,15 @@ const start = async (machine, { replicas = 1, ...more } = {}) => {
   };
 };
 
-const inOneChunk = {
+const inOneChunk: Slicing<State> = {
   view: (state) => ({ ...state }),
   slice: (view) => ({ chunk: view, next: null }),
-  restore: (_state, chunk) => ({ ...chunk }),
+  restore: (_state, chunk) => ({ ...(chunk as State) }),
 };
-const hashed = { ...faultyMachine, hash: ({ count }) => count };
+const hashed = { ...faultyMachine, hash: ({ count }: State) => count };
 
 describe.concurrent("a state that can't be saved", () => {
-  it.for([
+  it.for<[string, Machine, string]>([
     ["NaN", faultyMachine, "state.value: NaN is not plain data"],
     ["Date", faultyMachine, "state.value: an instance of Date"],
     ["an integer key", faultyMachine, 'state.value["7"]: an integer-like key'],
@@ -86,8 +100,8 @@ describe.concurrent("a state that can't be saved", () => {
   it("the log and the metrics show the alarm before any snapshot is due, and the log shows its end", async () => {
     await using cluster = await start(faultyMachine);
     await cluster.client.execute("NaN");
-    await until(() => cluster.lines.some((line) => /^ALARM: .* state\.value: NaN/.test(line)));
-    const { host, port } = readReplicaConfiguration(cluster.local.cluster.replicaFiles.get(0)).admin;
+    await until(() => cluster.lines.some((line) => /^ALARM: .* state\.value: NaN/.test(line ?? "")));
+    const { host, port } = readReplicaConfiguration(cluster.local.cluster.replicaFiles.get(0)!).admin!;
     expect(await (await fetch(`http://${host}:${port}/metrics`)).text()).toContain("\nquorate_state_fault 1\n");
     expect(cluster.status().stateHash).toBe(hashPlain53({ count: 1, value: Number.NaN, dueMs: null, failures: 0 }));
     await cluster.client.execute("repair");
@@ -98,7 +112,7 @@ describe.concurrent("a state that can't be saved", () => {
     await using cluster = await start(faultyMachine, { replicas: 3 });
     // The deepest state that raises no alarm must fit into the log's records and the messages.
     await cluster.client.execute("a list of 93");
-    const lagging = [0, 1, 2].find((id) => cluster.status(id).role !== "leader");
+    const lagging = [0, 1, 2].find((id) => cluster.status(id).role !== "leader")!;
     await cluster.local.stopOne(lagging);
     await cluster.send(30);
     await cluster.client.execute("Date");
@@ -129,11 +143,11 @@ describe.concurrent("a state that can't be saved", () => {
     expect(await cluster.client.query(null)).toMatchObject({ count: count + 1 });
   });
 
-  it.for([
+  it.for<[(state: State) => number, string]>([
     [({ value }) => value, "hash: NaN is not plain data"],
     [({ value }) => Number(BigInt(value)), "cannot hash its state: The number NaN cannot be converted"],
   ])("a custom hash that fails raises the alarm, and the status has no hash (%#)", async ([hash, cause]) => {
-    const slicing = { ...inOneChunk, view: (state) => ({ ...state, value: 0 }) };
+    const slicing = { ...inOneChunk, view: (state: State) => ({ ...state, value: 0 }) };
     await using cluster = await start({ ...faultyMachine, hash, slicing });
     await cluster.client.execute("NaN");
     await cluster.send(20);
@@ -141,7 +155,7 @@ describe.concurrent("a state that can't be saved", () => {
   });
 
   it("a query in parts fails if the state has no view", async () => {
-    const parts = { part: () => ({ result: 1, next: 1 }), join: (all) => all };
+    const parts = { part: () => ({ result: 1, next: 1 }), join: () => 1 };
     await using cluster = await start({ ...faultyMachine, parts });
     await cluster.client.execute("NaN");
     await expect(cluster.client.query(null)).rejects.toMatchObject({ why: "machine failed" });
@@ -167,7 +181,7 @@ it.for([faultyMachine, { ...faultyMachine, slicing: inOneChunk }])(
 );
 
 /** The entries that an idle service writes in a second. With a deadline that is due, it would write ten. */
-const idleEntries = async (cluster, id = 0) => {
+const idleEntries = async (cluster: Awaited<ReturnType<typeof start>>, id = 0) => {
   const before = cluster.status(id).applied;
   await sleep(1_000);
   return cluster.status(id).applied - before;
@@ -191,22 +205,22 @@ describe.concurrent("timers that fail", () => {
     expect(cluster.lines.join("\n")).toMatch(/the state machine failed: .*no such user/);
   });
 
-  it.for([
+  it.for<[(state: State) => unknown, string | null]>([
     [() => undefined, null],
     [() => null, null],
     [() => Math.min(), null],
     [() => Number.NaN, "but not NaN"],
     [() => new Date(0), "but not a value of type object"],
-    [({ holds }) => holds.size, "fails in dueMs: Cannot read properties of undefined"],
+    [({ holds }) => holds!.size, "fails in dueMs: Cannot read properties of undefined"],
   ])("nothing is due if dueMs is %s", async ([dueMs, cause]) => {
-    await using cluster = await start({ ...faultyMachine, dueMs });
+    await using cluster = await start({ ...faultyMachine, dueMs: dueMs as () => number });
     await cluster.send(1);
     expect(await idleEntries(cluster)).toBeLessThan(3);
     expect(cluster.status().stateFault).toEqual(cause && expect.stringContaining(cause));
   });
 
   it("an async function that throws is logged, and doesn't end the process", async () => {
-    const fail = (where) => () => Promise.reject(new Error(`in ${where}`));
+    const fail = (where: string) => () => Promise.reject(new Error(`in ${where}`)) as never;
     await using cluster = await start({ ...faultyMachine, apply: fail("apply"), passTime: fail("passTime") });
     await expect(cluster.client.execute("count")).rejects.toMatchObject({ why: "machine failed" });
     await until(() => ["in apply", "in passTime"].every((text) => cluster.lines.join().includes(text)));
@@ -214,9 +228,9 @@ describe.concurrent("timers that fail", () => {
 });
 
 describe.concurrent("faults that stop a replica", () => {
-  it.for([
-    ["a storage error in passTime", faultyMachine, new LogCorruptError("broken")],
-    ["any error in the store's passTime", keyValueMachine(), new Error("broken")],
+  it.for<[string, Machine, Error]>([
+    ["a storage error in passTime", faultyMachine, Object.assign(new Error("broken"), { code: "STORAGE_FAILED" })],
+    ["any error in the store's passTime", keyValueMachine() as unknown as Machine, new Error("broken")],
   ])("%s", async ([_name, machine, error]) => {
     let isBroken = false;
     const passTime = () => {

@@ -237,7 +237,7 @@ describe("a state machine with files", () => {
     for (let round = 0; round < 5; round++)
       await expect(saveSnapshot(cluster.saveOptions(), full)).rejects.toThrow(/^full$/);
     isBroken = true;
-    expect(await cluster.run("save")).toMatchObject(refused(64, /cannot slice.*no slice today/));
+    expect(await cluster.run("save")).toMatchObject(refused(64, /cannot save its state.*no slice today/));
     await client.execute({ count: 1, bytes: 1, byte: 2 });
     expect([existsSync(cluster.file), cluster.local.failures]).toEqual([false, []]);
   });

@@ -1,6 +1,8 @@
-import { ServiceConnection } from "quorate/client";
+import { readFileSync } from "node:fs";
+import { KeyValueClient, ServiceConnection } from "quorate/client";
 import { afterAll, afterEach, beforeAll, expect, it, onTestFinished, vi } from "vitest";
 import { addressText, type ReplicaReport, readClusterFile } from "../../../src/service/wire/index.ts";
+import { changeFile } from "../../released/release.ts";
 import { quorateHere } from "../cli/command.ts";
 import { LocalReplicas } from "./local-replicas.ts";
 import { commandAnswer, expectTranscript } from "./transcript.ts";
@@ -19,7 +21,7 @@ const reportOf = (member: number) => ({
   role: member === 1 ? "leader" : "follower",
   leader: 1,
   term: 3,
-  commit: 9,
+  commit: 8,
   applied: 8,
   hashedAt: 7,
   stateHash: 0xabc,
@@ -54,9 +56,35 @@ it("quorate status answers as in its transcript", async () => {
   });
 });
 
+it("quorate status --strict passes a cluster under load, and fails while a replica is cut off from its peers", async () => {
+  await using cluster = await LocalReplicas.start();
+  await using client = await KeyValueClient.open({ cluster: cluster.cluster.clusterFile, timeoutMs: 60_000 });
+  let isLoading = true;
+  const writers = Array.from({ length: 100 }, async () => {
+    while (isLoading) await client.put("key", "value");
+  });
+  await expect.poll(() => commandAnswer(cluster, "status --strict")).not.toContain("quorate:");
+  isLoading = false;
+  await Promise.all(writers);
+
+  const file = cluster.cluster.replicaFiles.get(2)!;
+  const { members } = JSON.parse(readFileSync(file, "utf8"));
+  const { peer } = members[2];
+  members[2].peer = "127.0.0.1:0";
+  await cluster.stopOne(2);
+  changeFile(file, { members });
+  await cluster.startOne(2);
+  await client.put("key", "value");
+  const answer = await commandAnswer(cluster, "status --strict");
+  expect(answer).toMatch(/replica [01] leads.*Replica 2 does not follow the leader\..*\[exit 75\]/s);
+  expect(answer).toContain(`Replica 0 cannot reach replica 2: ${peer} (connect ECONNREFUSED ${peer}).`);
+});
+
 it("quorate status --strict exits with 75 while a replica is stopped", async () => {
   await local.stopOne(2);
-  await expect.poll(() => commandAnswer(local, "status")).toMatch(/! quorate: 1 of 3 replicas unreachable: 2\.\n$/);
+  await expect
+    .poll(() => commandAnswer(local, "status"))
+    .toMatch(/unreachable: 2\. quorate: Replica 2: 127\.0\.0\.1:\d+ \(connect ECONNREFUSED /);
   expect(await commandAnswer(local, "status --strict")).toMatch(/\[exit 75\]\n$/);
 });
 

@@ -75,7 +75,7 @@ describe("mistakes in a custom state machine or its callers", () => {
     expect(await client.execute("today")).toBe(1);
     const { status, stdout, stderr } = await quorateHere(["status", "--cluster", cluster, "--json"]);
     const fault = 'the state of the machine "dates" is not plain data: state.get("today"): an instance of Date';
-    expect([status, stderr]).toEqual([1, expect.stringContaining(`ALARM: replica 0: ${fault}`)]);
+    expect([status, stderr]).toEqual([1, expect.stringContaining(`ALARM: replicas 0, 1, 2: ${fault}`)]);
     const faulty = expect.objectContaining({ stateHash: null, stateFault: expect.stringContaining(fault) });
     expect(JSON.parse(stdout).replicas).toEqual([faulty, faulty, faulty]);
     expect((await quorateHere(["status", "--cluster", cluster])).stdout).toMatch(/leader +\d+ +\d+ +-$/m);

@@ -1,9 +1,14 @@
 import { expect, it } from "vitest";
 import { assertHolds } from "../../../entries/testing.ts";
+import type { Slicing, StateMachine } from "../../../service/replication/index.ts";
 import { replicate } from "./replicate.ts";
 
+/** `users` is never set. */
+type State = { holds: Map<number, number>; expired: number; users?: Map<number, string> };
+type Machine = StateMachine<State, number, unknown, never, number>;
+
 /** A hold expires after `holdMs`, by default long after the end of a run. */
-const holds = (holdMs = 600_000) => ({
+const holds = (holdMs = 600_000): Machine => ({
   name: "holds",
   version: 1,
   init: () => ({ holds: new Map(), expired: 0 }),
@@ -19,20 +24,20 @@ const holds = (holdMs = 600_000) => ({
   dueMs: ({ holds }) => Math.min(...holds.values()),
 });
 
-const check = async (machine) => {
-  const calls = () => ({ kind: "execute", command: 1 });
+const check = async (machine: Machine) => {
+  const calls = () => ({ kind: "execute", command: 1 }) as const;
   await assertHolds(replicate(machine).scenario({ id: "test/holds", title: "Holds", calls, callsEach: 6 }), {
     runs: 3,
   });
 };
 
-const onExpiry = (change) => ({
+const onExpiry = (change: (state: State) => void): Machine => ({
   ...holds(),
   passTime(state, timeMs) {
-    if (timeMs >= holds().dueMs(state)) change(state);
+    if (timeMs >= holds().dueMs!(state)) change(state);
   },
 });
-const slicing = {
+const slicing: Slicing<State> = {
   view: (state) => state,
   slice: () => ({ chunk: [Number.NaN], next: null }),
   restore: (state) => state,
@@ -40,11 +45,14 @@ const slicing = {
 
 it("a correct state machine with deadlines passes", () => check(holds()));
 
-it.for([
-  [onExpiry((state) => state.users.get(1)), "without further commands, the timers of the machine \"holds\" fail at service time 600"],
+it.for<[Machine, string]>([
+  [
+    onExpiry((state) => state.users!.get(1)),
+    'without further commands, the timers of the machine "holds" fail at service time 600',
+  ],
   [onExpiry((state) => Object.assign(state, { expired: Number.NaN })), "state.expired: NaN"],
   [{ ...holds(), dueMs: () => Number.NaN }, "dueMs must return a service time"],
-  [{ ...holds(), dueMs: undefined, passTime: (state) => state.users.get(1) }, "reading 'get'"],
+  [{ ...holds(), dueMs: () => Math.min(), passTime: (state) => state.users!.get(1) }, "reading 'get'"],
   [{ ...holds(), apply: (state) => void Object.assign(state, { expired: new Date(0) }) }, "an instance of Date"],
   [{ ...holds(), slicing }, "NaN is not plain data"],
   [{ ...holds(), slicing: { ...slicing, slice: () => JSON.parse("{") } }, "JSON"],

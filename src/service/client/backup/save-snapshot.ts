@@ -88,7 +88,7 @@ const copy = async (
     return await reader.end();
   } catch (error) {
     if (!(error instanceof DownloadError)) throw error;
-    if (error.why === "machine failed") throw new BackupError(`${error.message}. Fix its \`slicing\``);
+    if (error.why === "machine failed") throw new BackupError(`${error.message}. Repair the state or its \`slicing\``);
     if (isAccessRefusal(error.why)) throw new OperatorError(error.why, `no snapshot was saved: ${error.message}.`);
     if (written === 0) return error;
     throw error;

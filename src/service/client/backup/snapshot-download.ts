@@ -30,7 +30,7 @@ export class DownloadError extends Error {
 const refusalTexts: Readonly<Record<Exclude<Refusal["why"], AccessRefusal>, string>> = {
   "not ready": "has no leader, is still starting, or has fallen behind",
   busy: "is sending too many snapshots already",
-  "machine failed": "cannot slice the state of its state machine",
+  "machine failed": "cannot save its state",
 };
 
 const refusalError = (member: NodeId, { why, detail }: Refusal): DownloadError =>

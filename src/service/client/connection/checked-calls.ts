@@ -1,3 +1,4 @@
+import type { NodeId } from "../../../model/index.ts";
 import type { Consistency } from "../../replication/index.ts";
 import type { LeaderRequest } from "./leader-request.ts";
 
@@ -36,6 +37,8 @@ export interface CheckedCalls<Command, Answer, Query, Result> {
   readonly askProgress: () => void;
   /** Sends an operator request to the leader; null on PBFT. @throws OperatorError. */
   readonly lead: ((request: LeaderRequest) => Promise<void>) | null;
+  /** For each replica that is not connected: its address and the last error. */
+  readonly failures: () => ReadonlyMap<NodeId, string>;
   /** Aborted when the connection has closed. */
   readonly stopped: AbortSignal;
 }

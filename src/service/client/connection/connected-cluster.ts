@@ -1,4 +1,5 @@
 import type { NodeId } from "../../../model/index.ts";
+import { isWildcard } from "../../host/address.ts";
 import type { Address, SessionNews } from "../../host/index.ts";
 import type { OperatorAnswer, ReplicaReport } from "../../wire/client-protocol.ts";
 import type { ClusterFile } from "../../wire/cluster-file.ts";
@@ -118,7 +119,7 @@ export class ConnectedCluster {
   /** Names the replicas that could not be reached, for the message of an error that their absence may have caused. */
   get unreachable(): string {
     const { failures } = this.connections;
-    return failures === "" ? "" : ` Unreachable: ${failures}.`;
+    return failures.size === 0 ? "" : ` Unreachable: ${[...failures.values()].join(", ")}.`;
   }
 
   /** Rejects pending requests, then closes the connections. */
@@ -186,7 +187,7 @@ export class ConnectedCluster {
 
   /** Updates members and addresses from a status report. */
   #updateMembers({ applied, configuration, endpoints, role, leader }: ReplicaReport): void {
-    if (this.#closed !== null || this.#isFixed || endpoints.length === 0) return;
+    if (this.#closed !== null || this.#isFixed || configuration.voters.length === 0) return;
     for (const { id, client } of endpoints) this.#addAddress(id, addressOf(client));
     // Adopt the member list if its index is not older, but also if it comes from the leader or names an unknown leader.
     // After a restore, the current list has a lower index than the list that this client knows.
@@ -204,7 +205,8 @@ export class ConnectedCluster {
   }
 
   #addAddress(id: NodeId, address: Address | undefined): void {
-    if (address === undefined) return;
+    // Releases before 0.6.0 report the address that they listen on, which would lead to the client's own machine.
+    if (address === undefined || isWildcard(address.host)) return;
     const text = addressText(address);
     const others = (this.#reported.get(id) ?? []).filter((other) => addressText(other) !== text);
     this.#reported.set(id, [address, ...others].slice(0, reportedMax));

@@ -3,6 +3,7 @@ import { connect as connectTls, type PeerCertificate, type TLSSocket } from "nod
 import type { NodeId } from "../../../model/index.ts";
 import { onAbort } from "../../host/abort-actions.ts";
 import { type Address, CertificateError, nameIn, readClientCredentials, type Security } from "../../host/index.ts";
+import { within } from "../../host/timers/within.ts";
 import type { Credentials } from "../../host/tls/credentials.ts";
 import { connectMsMax, openSocket } from "../../host/transport/open-socket.ts";
 import { connectWithDirectReads } from "../../wire/direct-reads.ts";
@@ -39,6 +40,8 @@ const secured = (socket: TLSSocket, signal: AbortSignal, timeoutMs: number): Pro
  * How long the client's certificate and key are cached. A client opens many connections at once when replicas restart.
  */
 const pairMsMax = 500;
+/** A connection waits this long for the files, which may be on a volume that hangs, and then uses the cached pair. */
+const readMsMax = 500;
 
 /**
  * The certificate and key of a client, reloaded for new connections, so that renewing them needs no restart. If the
@@ -48,24 +51,23 @@ const renewedPair = async (
   security: Extract<Security, { readonly kind: "tls" }>,
   cluster: string,
 ): Promise<() => Promise<Credentials>> => {
-  let pair = Promise.resolve(await readClientCredentials(security, cluster));
+  let pair = await readClientCredentials(security, cluster);
   let readAtMs = performance.now();
-  const readAgain = async (before: Credentials): Promise<Credentials> => {
+  let reading: Promise<Credentials> | null = null;
+  const readAgain = async (): Promise<Credentials> => {
     try {
-      return await readClientCredentials(security, cluster);
+      pair = await readClientCredentials(security, cluster);
     } catch (error) {
-      if (Date.now() > before.expiresAtMs) throw error;
-      return before;
+      if (Date.now() > pair.expiresAtMs) throw error;
+    } finally {
+      readAtMs = performance.now();
+      reading = null;
     }
+    return pair;
   };
   return async () => {
-    if (performance.now() < readAtMs + pairMsMax) return pair;
-    readAtMs = performance.now();
-    const before = await pair;
-    const fresh = readAgain(before);
-    // After an error, the next connection tries again, with the last valid pair as the fallback.
-    pair = fresh.catch(() => before);
-    return fresh;
+    if (performance.now() >= readAtMs + pairMsMax) reading ??= readAgain();
+    return reading === null ? pair : within(reading, readMsMax, pair);
   };
 };
 
@@ -76,7 +78,8 @@ const renewedPair = async (
  */
 export const dialerOf = async (security: Security, cluster: string): Promise<Dial> => {
   if (security.kind === "open")
-    return (_member, address, signal, timeoutMs) => openSocket(address, signal, timeoutMs, connectWithDirectReads);
+    return (_member, address, signal, timeoutMs) =>
+      openSocket(address, signal, { timeoutMs, start: connectWithDirectReads });
   const currentPair = await renewedPair(security, cluster);
   return async (member, address, signal, timeoutMs = connectMsMax) => {
     const { ca, cert, key } = await currentPair();
@@ -85,7 +88,7 @@ export const dialerOf = async (security: Security, cluster: string): Promise<Dia
       cert,
       key,
       ...tlsVersion,
-      socket: await openSocket(address, signal, timeoutMs),
+      socket: await openSocket(address, signal, { timeoutMs }),
       // Replicas are identified by their member name, not by host.
       servername: "",
       checkServerIdentity: (_host, certificate) => identityError(certificate, cluster, member),

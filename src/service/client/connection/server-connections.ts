@@ -1,6 +1,7 @@
 import type { NodeId } from "../../../model/index.ts";
 import type { Address, SessionNews } from "../../host/index.ts";
 import { handshakeFailureText } from "../../host/transport/handshake-failure.ts";
+import { silenceText } from "../../host/transport/open-socket.ts";
 import type { OperatorAnswer } from "../../wire/client-protocol.ts";
 import { addressText } from "../../wire/configuration-fields.ts";
 import { livenessCheckMs } from "../../wire/frame-socket.ts";
@@ -67,6 +68,11 @@ const serverAt = (member: NodeId, addresses: readonly Address[]): Server => ({
   failingSinceMs: null,
   lastFailure: null,
 });
+
+const failureText = ({ address, lastFailure }: Server): string =>
+  lastFailure === null
+    ? `${addressText(address)} (${silenceText(address)})`
+    : `${addressText(lastFailure.address)} (${handshakeFailureText(lastFailure.error)})`;
 
 /** Keeps a connection to each reachable replica, and reconnects when one ends. */
 export class ServerConnections {
@@ -167,16 +173,10 @@ export class ServerConnections {
     return this.#servers.get(member)?.features ?? [];
   }
 
-  /** Why replicas could not be reached, for the text of an error. */
-  get failures(): string {
-    return [...this.#servers.values()]
-      .filter(({ isOpen }) => !isOpen)
-      .map(({ address, lastFailure }) =>
-        lastFailure === null
-          ? `${addressText(address)} (no response)`
-          : `${addressText(lastFailure.address)} (${handshakeFailureText(lastFailure.error)})`,
-      )
-      .join(", ");
+  /** For each replica that is not connected: its address and the last error. */
+  get failures(): ReadonlyMap<NodeId, string> {
+    const unreached = [...this.#servers.values()].filter(({ isOpen }) => !isOpen);
+    return new Map(unreached.map((server) => [server.member, failureText(server)]));
   }
 
   /** Closes all connections after sending what is buffered. Takes at most `closeMsMax`. */

@@ -148,6 +148,7 @@ export class ServiceConnection<Command, Answer, Query, Result> implements AsyncD
       follow: (query: Query, signal, follower) => this.#follow(query, signal, follower),
       askProgress: () => this.#host.requests.askProgress!(),
       lead: pbft === null ? (request) => this.#cluster.lead(request) : null,
+      failures: () => this.#cluster.connections.failures,
       stopped: this.#stopped.signal,
     });
     this.#cluster = new ConnectedCluster(file, connector, {

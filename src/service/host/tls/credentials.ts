@@ -67,11 +67,10 @@ type TlsFiles = Extract<Security, { readonly kind: "tls" }>;
 
 /** Reads the files, and checks that the key belongs to the certificate. */
 const readPair = async ({ authorityFile, certificateFile, keyFile }: TlsFiles) => {
-  const [authorityPem, cert, key] = await Promise.all([
-    read("CA certificate", authorityFile),
-    read("certificate", certificateFile),
-    read("key", keyFile),
-  ]);
+  // One file at a time: on a volume that hangs, each read holds a thread that the log's writes need.
+  const authorityPem = await read("CA certificate", authorityFile);
+  const cert = await read("certificate", certificateFile);
+  const key = await read("key", keyFile);
   const ca = parse("CA certificate", authorityFile, () => trustAnchorsIn(authorityPem));
   const authorities = authoritiesIn(ca);
   const certificate = parse("certificate", certificateFile, () => new X509Certificate(cert));

@@ -14,5 +14,5 @@ export const renewalText = (certificateFile: string, name: CertificateName): str
   const command = `npx quorate certs ${hasAuthority ? shellWord(folder) : "DIR"} --cluster ${shellWord(name.cluster)} ${subject}`;
   return hasAuthority
     ? `renew it with \`${command}\``
-    : `renew it with \`${command}\`, where DIR is the folder with ${authorityKeyName}, and replace the old pair with the new one`;
+    : `renew it with \`${command}\`, where DIR is the folder with ${authorityKeyName}, and replace the old pair with the new one. If the files come from \`quorate setup\`, use \`quorate setup renew\` instead`;
 };

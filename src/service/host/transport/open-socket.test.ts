@@ -28,21 +28,21 @@ const attemptsBut = (number: number, event: string, value?: unknown) => {
 describe("opening a connection", () => {
   it("starts a second attempt while one hangs, and destroys the loser", async () => {
     const { attempts, start } = attemptsBut(2, "connect");
-    const socket = await openSocket(address, new AbortController().signal, 5_000, start);
+    const socket = await openSocket(address, new AbortController().signal, { start });
     expect(socket).toBe(attempts[1]);
     expect(attempts.map(({ isDestroyed }) => isDestroyed)).toEqual([true, false]);
   });
 
   it("fails as soon as one attempt is refused", async () => {
     const { attempts, start } = attemptsBut(1, "error", new Error("refused"));
-    await expect(openSocket(address, new AbortController().signal, 5_000, start)).rejects.toThrow("refused");
+    await expect(openSocket(address, new AbortController().signal, { start })).rejects.toThrow("refused");
     expect(attempts.every(({ isDestroyed }) => isDestroyed)).toBe(true);
   });
 
   it("destroys all attempts when it is aborted", async () => {
     const { attempts, start } = attemptsBut(0, "connect");
     const giving = new AbortController();
-    const opening = openSocket(address, giving.signal, 5_000, start);
+    const opening = openSocket(address, giving.signal, { start });
     giving.abort();
     await expect(opening).rejects.toThrow("cancelled");
     expect(attempts.map(({ isDestroyed }) => isDestroyed)).toEqual([true]);

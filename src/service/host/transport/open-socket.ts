@@ -1,6 +1,7 @@
-import { connect, type Socket } from "node:net";
+import { connect, type Socket, type TcpNetConnectOpts } from "node:net";
 import { onAbort } from "../abort-actions.ts";
 import type { Address } from "../address.ts";
+import { nameLookups } from "../names/name-lookups.ts";
 
 /**
  * Delay before another attempt starts in parallel. The kernel retransmits a lost SYN after 1, 3, 7 s and so on, so a
@@ -10,6 +11,17 @@ const attemptDelayMs = 400;
 /** Time limit for all attempts together, unless the caller sets a shorter one. */
 export const connectMsMax: number = 5_000;
 
+/** What an attempt to connect to an address is waiting for. */
+export const silenceText = ({ host }: Address): string =>
+  nameLookups.isAwaited(host) ? `cannot resolve ${host}: no answer from DNS` : "no answer";
+
+interface OpenOptions {
+  readonly timeoutMs?: number | undefined;
+  /** Aborted when the caller will make no further attempt. By default `signal`. */
+  readonly owner?: AbortSignal;
+  readonly start?: (options: TcpNetConnectOpts) => Socket;
+}
+
 /**
  * Opens a TCP connection. A new attempt starts every `attemptDelayMs` while the earlier ones continue, so a distant
  * server whose answer takes longer than that is reached too. The first success cancels the other attempts.
@@ -17,10 +29,10 @@ export const connectMsMax: number = 5_000;
 export const openSocket = (
   address: Address,
   signal: AbortSignal,
-  timeoutMs: number = connectMsMax,
-  start: (address: Address) => Socket = connect,
+  { timeoutMs = connectMsMax, owner = signal, start = connect }: OpenOptions = {},
 ): Promise<Socket> =>
   new Promise((resolve, reject) => {
+    if (signal.aborted) return reject(new Error("cancelled"));
     const attempts = new Set<Socket>();
     const end = (opened: Socket | null): void => {
       clearInterval(next);
@@ -33,7 +45,7 @@ export const openSocket = (
       reject(error);
     };
     const attempt = (): void => {
-      const socket = start(address);
+      const socket = start({ host: address.host, port: address.port, lookup: nameLookups.functionFor(owner) });
       attempts.add(socket);
       socket.once("error", fail);
       socket.once("connect", () => {
@@ -43,7 +55,7 @@ export const openSocket = (
       });
     };
     const next = setInterval(attempt, attemptDelayMs);
-    const late = setTimeout(() => fail(new Error(`no answer within ${timeoutMs / 1_000} s`)), timeoutMs);
+    const late = setTimeout(() => fail(new Error(`${silenceText(address)} within ${timeoutMs / 1_000} s`)), timeoutMs);
     const keep = onAbort(signal, () => fail(new Error("cancelled")));
     attempt();
   });

@@ -3,12 +3,13 @@ import type { NodeId } from "../../../model/index.ts";
 import { onAbort } from "../abort-actions.ts";
 import type { Address } from "../address.ts";
 import { HandshakeError } from "../errors.ts";
+import type { HostObserver } from "../host-observer.ts";
 import type { TransportLimits } from "../node-host-options.ts";
 import { timerMs } from "../timers/timer-limit.ts";
 import type { Credentials } from "../tls/credentials.ts";
 import type { Handshake } from "./handshake.ts";
 import { handshakeFailureText, isUnreachable } from "./handshake-failure.ts";
-import { openSocket } from "./open-socket.ts";
+import { openSocket, silenceText } from "./open-socket.ts";
 import { withTls } from "./peer-tls.ts";
 
 /** A member that this node connects to. */
@@ -31,6 +32,8 @@ interface Attempt {
   readonly controller: AbortController;
   /** Whether this node's greeting was sent. */
   hasGreeted: boolean;
+  /** The first reason why the attempt has failed; null once the member has accepted it. */
+  failure?: string | null;
 }
 
 /** Delay before reconnecting after a refusal, as a multiple of the maximum delay. */
@@ -44,12 +47,14 @@ export interface PeerDialerOptions {
   readonly credentials: () => Credentials | null;
   readonly hasSession: (peer: NodeId) => boolean;
   readonly onRefused: (error: HandshakeError) => void;
+  readonly onFailed: HostObserver["onDialFailed"];
 }
 
 /** Connects to each member with a higher id, and reconnects with exponential back-off. */
 export class PeerDialer {
   readonly #options: PeerDialerOptions;
   readonly #targets = new Map<NodeId, Target>();
+  readonly #closing = new AbortController();
 
   constructor(options: PeerDialerOptions) {
     this.#options = options;
@@ -93,6 +98,7 @@ export class PeerDialer {
   /** Stops connecting. Open sessions are not affected. */
   close(): void {
     for (const [peer, target] of [...this.#targets]) this.#forget(peer, target);
+    this.#closing.abort();
   }
 
   /** Connects to a member. When the connection is closed or has failed, reconnects after a delay. */
@@ -100,23 +106,37 @@ export class PeerDialer {
     const attempt: Attempt = { controller: new AbortController(), hasGreeted: false };
     target.timer = null;
     target.attempt = attempt;
-    void this.#connect(peer, target, attempt).then((isGreeted) => this.#dialLater(peer, target, isGreeted));
+    const address = target.addresses[target.at % target.addresses.length]!;
+    void this.#connect(peer, target, attempt, address).then((isGreeted) => {
+      const { failure } = attempt;
+      if (failure !== null && this.#targets.get(peer) === target) this.#options.onFailed(peer, address, failure);
+      this.#dialLater(peer, target, isGreeted);
+    });
   }
 
   /** Resolves when the connection is closed or has failed, with whether the member sent a greeting. */
-  async #connect(peer: NodeId, target: Target, attempt: Attempt): Promise<boolean> {
+  async #connect(peer: NodeId, target: Target, attempt: Attempt, address: Address): Promise<boolean> {
     const { signal } = attempt.controller;
-    const openMs = timerMs(this.#options.limits.handshakeMsMax);
-    const late = setTimeout(() => attempt.controller.abort(), openMs);
+    const timeoutMs = timerMs(this.#options.limits.handshakeMsMax);
+    let isOpen = false;
+    const late = setTimeout(() => {
+      attempt.failure ??= `${isOpen ? "connected, but no greeting" : silenceText(address)} within ${timeoutMs / 1_000} s`;
+      attempt.controller.abort();
+    }, timeoutMs);
     try {
-      const address = target.addresses[target.at % target.addresses.length]!;
-      // A member that is down is not reported.
-      const opened = await openSocket(address, signal, openMs).catch(() => null);
-      if (opened === null) return false;
-      opened.setNoDelay(true);
-      return await this.#greet(peer, target, attempt, withTls(opened, this.#options.credentials()), () =>
-        clearTimeout(late),
+      const opened = await openSocket(address, signal, { timeoutMs, owner: this.#closing.signal }).catch(
+        (error: Error) => {
+          attempt.failure ??= handshakeFailureText(error);
+          return null;
+        },
       );
+      if (opened === null) return false;
+      isOpen = true;
+      opened.setNoDelay(true);
+      return await this.#greet(peer, target, attempt, withTls(opened, this.#options.credentials()), () => {
+        clearTimeout(late);
+        attempt.failure = null;
+      });
     } finally {
       clearTimeout(late);
     }
@@ -127,11 +147,11 @@ export class PeerDialer {
     let isGreeted = false;
     const removeAbortAction = onAbort(attempt.controller.signal, () => socket.destroy());
     socket.on("error", (cause) => {
-      // A broken connection is not reported, but a problem with a certificate is.
-      if (!isUnreachable(cause))
-        this.#options.onRefused(
-          new HandshakeError("certificate", `cannot connect to member ${peer}: ${handshakeFailureText(cause)}`, peer),
-        );
+      // A broken connection is not a refusal, but a problem with a certificate is.
+      if (isUnreachable(cause)) return;
+      const why = handshakeFailureText(cause);
+      if (attempt.failure === undefined) attempt.failure = why;
+      this.#options.onRefused(new HandshakeError("certificate", `cannot connect to member ${peer}: ${why}`, peer));
     });
     const sendGreeting = this.#options.handshake.initiate(socket, peer, {
       onResponse: () => {

@@ -61,6 +61,8 @@ export class PeerSession {
   lastReceivedMs: number;
   /** The length of the silence that has ended the session, if one has. */
   silentMs: number | null = null;
+  /** The peer has announced that it stops. */
+  isPeerStopping = false;
   readonly #socket: Socket;
   readonly #splitter: FrameSplitter;
   readonly #listener: SessionListener;
@@ -133,6 +135,15 @@ export class PeerSession {
     this.flush();
   }
 
+  /**
+   * Announces a planned stop by an answer without a ping, which releases before 0.6.0 ignore. It sends two, since the
+   * peer takes the first for a real answer if a ping is on its way.
+   */
+  announceStop(): void {
+    this.#answerPing();
+    this.#answerPing();
+  }
+
   /** Sends a heartbeat on a quiet session, or ends it after too long a silence. */
   checkLiveness(now: number): void {
     if (now - this.lastReceivedMs > this.#limits.silenceMsMax) {
@@ -203,7 +214,8 @@ export class PeerSession {
   }
 
   #onPingAnswered(): void {
-    if (this.#pingedAtMs !== null) this.#listener.pingAnswered(this.peer, performance.now() - this.#pingedAtMs);
+    if (this.#pingedAtMs === null) this.isPeerStopping = true;
+    else this.#listener.pingAnswered(this.peer, performance.now() - this.#pingedAtMs);
     this.#pingedAtMs = null;
   }
 

@@ -12,6 +12,8 @@ export type TransportEvent = HostEvent & {
   readonly repeats?: Repeats;
   /** A session was ended because nothing had arrived for this long. */
   readonly silentMs?: number;
+  /** A session was ended by a peer that stops as requested. */
+  readonly isPlanned?: boolean;
   /** The other end of a refused connection, if it has connected to this node. */
   readonly address?: string;
 };

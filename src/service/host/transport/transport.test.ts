@@ -91,7 +91,11 @@ afterEach(async () => {
 
 it("pings measure the round trip, and go only to a peer that has the feature", async () => {
   const answered: NodeId[] = [];
-  const observer = { onRoundTrip: (peer: NodeId) => void answered.push(peer), onSendFailed: () => undefined };
+  const observer = {
+    onRoundTrip: (peer: NodeId) => void answered.push(peer),
+    onDialFailed: () => undefined,
+    onSendFailed: () => undefined,
+  };
   const older = makeTransport(1, { features: [] });
   const newer = makeTransport(2);
   const addresses = new Map([[0, loopback]]);
@@ -107,7 +111,11 @@ it("pings measure the round trip, and go only to a peer that has the feature", a
 
 it("a message to a peer that is not connected is reported as a failed send", () => {
   const failed: NodeId[] = [];
-  const observer = { onRoundTrip: () => undefined, onSendFailed: (peer: NodeId) => void failed.push(peer) };
+  const observer = {
+    onRoundTrip: () => undefined,
+    onDialFailed: () => undefined,
+    onSendFailed: (peer: NodeId) => void failed.push(peer),
+  };
   makeTransport(0, { observer }).transport.send(2, 0, null, "lost");
   expect(failed).toEqual([2]);
 });

@@ -83,6 +83,7 @@ export class Transport {
       credentials: () => this.#credentials,
       hasSession: (peer) => this.#sessions.has(peer),
       onRefused,
+      onFailed: (peer, address, why) => options.observer?.onDialFailed(peer, address, why),
     });
     const { silenceMsMax } = options.limits;
     this.#heartbeat = setInterval(() => this.#sendHeartbeats(), timerMs(silenceMsMax / 3)).unref();
@@ -205,6 +206,8 @@ export class Transport {
     clearInterval(this.#heartbeat);
     this.#dialer.close();
     const listening = this.#listener.close();
+    for (const session of graceful ? this.#sessions.values() : [])
+      if (this.featuresOf(session.peer).includes(pingsFeature)) session.announceStop();
     await Promise.all(
       [...this.#sessions.values()].map((session) => (graceful ? session.finish(closeMsMax) : session.end())),
     );
@@ -241,8 +244,9 @@ export class Transport {
         pingAnswered: (peer, ms) => this.#options.observer?.onRoundTrip(peer, ms),
         ended: (ended) => {
           if (this.#sessions.get(from) === ended) this.#sessions.delete(from);
-          const { silentMs } = ended;
-          onEvent({ kind: "session ended", peer: from, session: number, ...(silentMs !== null && { silentMs }) });
+          const { silentMs, isPeerStopping } = ended;
+          const cause = { ...(silentMs !== null && { silentMs }), ...(isPeerStopping && { isPlanned: true }) };
+          onEvent({ kind: "session ended", peer: from, session: number, ...cause });
           onSession("ended", from, number);
         },
         overflow: (_ended, bytes) => onEvent({ kind: "queue overflow", peer: from, bytes }),

@@ -23,7 +23,7 @@ const channelsMax = 1_024;
 const refusalChannel = channelsMax;
 /** Another such channel, for the addresses of members. */
 export const introductionsChannel: number = channelsMax + 1;
-/** Another such channel. The body is `true` for a ping, and `false` for its answer. */
+/** Another such channel. The body is `true` for a ping, and `false` for its answer or for a planned stop. */
 export const pingChannel: number = channelsMax + 2;
 /** Maximum nesting of keyed modules. */
 const keysMax = 16;

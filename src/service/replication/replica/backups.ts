@@ -5,9 +5,10 @@ import type { Replica, ReplicaIO } from "./replica-options.ts";
 import { standsStill } from "./standstill.ts";
 
 const begin = (s: Replica, io: ReplicaIO, id: number, principal: Principal | undefined): void => {
-  // Refuse a state that would look like a valid backup but is out of date: the empty state of a replica that has just
-  // started, the state during a standstill, and the state before a declared restore has taken effect.
-  if (s.applied === 0 || standsStill(s) || isPending(s.restore, s.timeline))
+  // Refuse a state that would look like a valid backup but is out of date: the state of a replica that has had no
+  // leader since its start, and so has not replayed its log; the state during a standstill; and the state before a
+  // declared restore has taken effect.
+  if (s.applied === 0 || s.leaderChanges === 0 || standsStill(s) || isPending(s.restore, s.timeline))
     io.up.backedUp!(id, { kind: "refused", why: "not ready" });
   else io.machine.beginBackup!(id, principal);
 };

@@ -23,9 +23,12 @@ const replica = () => {
     log: { propose: (_id: number, entry: Entry) => commit(entry) },
   } as unknown as ReplicaIO;
   const settings = { countMs: 100, passMs: 15_000 } as Settings;
-  const lead = (termMs: number): void => {
+  const lead = (termMs: number, afterTick?: () => unknown): void => {
     onLeadership(s, io, settings, "leader", s.term + 1, 0);
-    for (let ms = delaysMs.pop()!; ms <= termMs; ms += delaysMs.pop()!) countTime(s, io, settings);
+    for (let ms = delaysMs.pop()!; ms <= termMs; ms += delaysMs.pop()!) {
+      countTime(s, io, settings);
+      afterTick?.();
+    }
     onLeadership(s, io, settings, "follower", s.term + 1, 1);
   };
   return { s, commit, lead, loggedMs };
@@ -44,7 +47,8 @@ it.each([30, 90, 400, 900, 5_000])(
   "lease time advances, but never faster than real time, if the leader changes every %i ms",
   (termMs) => {
     for (const [dueMs, share] of [
-      [50_000, 0.7],
+      [5_000, 0.7],
+      [50_000, 0.5],
       [1e9, 0.5],
     ] as const) {
       const { s, lead } = replica();
@@ -75,10 +79,21 @@ it("with a lease of an hour, an idle leader logs the time four times a minute, u
   expect(loggedMs.find((ms) => ms >= 3_600_000)).toBeLessThan(3_600_100);
 });
 
+it("with a lease of 30 s that is renewed every 10 s, a leader logs at most 24 entries a minute", () => {
+  const { s, commit, lead, loggedMs } = replica();
+  const renew = (): void => {
+    commit({ kind: "execute", timeMs: s.timeMs, runs: [] });
+    s.dueMs = s.timeMs + 30_000;
+  };
+  renew();
+  lead(130_000, () => s.timeMs - s.executedMs >= 10_000 && renew());
+  expect(loggedMs.filter((ms) => ms > 60_000 && ms <= 120_000)).toHaveLength(24);
+});
+
 it.each([
-  [10_000, 500],
-  [50_000, 500],
-  [200_000, 2_000],
+  [5_000, 500],
+  [30_000, 3_000],
+  [600_000, 15_000],
 ])("a change of leader delays a lease of %i ms by at most %i ms, however late it was granted", (ttlMs, lostMs) => {
   const { s, commit, lead, loggedMs } = replica();
   commit({ kind: "execute", timeMs: 1e7, runs: [] });

@@ -9,7 +9,7 @@ interface PeerSeries {
 }
 
 /** The series of a replica's disk and peers. The caller names them, since quorate and etcd have different names. */
-export class HostSeries implements HostObserver {
+export class HostSeries implements Omit<HostObserver, "onDialFailed"> {
   readonly #syncs = new Histogram();
   readonly #peers = new Map<NodeId, PeerSeries>();
 

@@ -80,7 +80,8 @@ it("each metric shows its own source, also under etcd's names", async () => {
   const changedBy = (more: Partial<ReplicaStatus>) =>
     samplesOf({ ...counts, ...more }).filter((line) => !healthy.includes(line));
   expect(changedBy({ role: "follower" })).toEqual(["quorate_role 0", "quorate_is_leader 0", "etcd_server_is_leader 0"]);
-  expect(changedBy({ leader: null })).toEqual(["etcd_server_has_leader 0"]);
+  expect(changedBy({ leader: null })).toEqual(["quorate_has_leader 0", "etcd_server_has_leader 0"]);
+  expect(changedBy({ stateFault: "NaN" })).toEqual(["quorate_state_fault 1"]);
   expect(changedBy({ divergedAt: 0 })).toEqual(["quorate_diverged 1"]);
   expect(changedBy({ repair: "log" })).toEqual(["quorate_repairing 1"]);
   expect(changedBy({ refusesWrites: true })).toEqual(["quorate_writes_refused 1"]);

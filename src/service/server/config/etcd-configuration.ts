@@ -1,5 +1,6 @@
 import { isIPv4 } from "node:net";
 import { resolve } from "node:path";
+import { isWildcard } from "../../host/address.ts";
 import type { Address, Security } from "../../host/index.ts";
 import { addressAt, addressOf, addressText, securityAt } from "../../wire/configuration-fields.ts";
 import type { JsonFields } from "../../wire/json-fields.ts";
@@ -36,8 +37,6 @@ const urlLengthMax = 300;
 
 export const isLoopback = (host: string): boolean =>
   host === "localhost" || host === "::1" || (isIPv4(host) && host.startsWith("127."));
-
-export const isWildcard = (host: string): boolean => /^[0:.]+$/.test(host);
 
 export const etcdAddressesOf = ({ address, moreAddresses = [] }: EtcdConfiguration): readonly Address[] => [
   address,

@@ -15,6 +15,7 @@ export class CertificateMonitor {
   readonly #onEvent: (event: HostEvent | ReplicaEvent) => void;
   #daily: NodeJS.Timeout | undefined;
   #polling: NodeJS.Timeout | undefined;
+  #pendingReloads = 0;
   #isStopped = false;
 
   /** `remedy` says how to renew the certificate. */
@@ -34,7 +35,8 @@ export class CertificateMonitor {
   poll(): void {
     let loggedAtMs = this.#server.expiresAtMs();
     this.#polling = setInterval(() => {
-      this.reload();
+      // On a volume that hangs, each further read would hold a thread that the log's writes need.
+      if (this.#pendingReloads === 0) this.reload();
       const atMs = this.#server.expiresAtMs();
       if (atMs === loggedAtMs) return;
       loggedAtMs = atMs;
@@ -54,7 +56,9 @@ export class CertificateMonitor {
    * certificate stays in use, and the files are read again a little later.
    */
   reload(): void {
-    this.#server.reload().catch((error: Error) => {
+    this.#pendingReloads++;
+    const reloaded = this.#server.reload().finally(() => this.#pendingReloads--);
+    reloaded.catch((error: Error) => {
       if (this.#isStopped) return;
       this.#onEvent({ kind: "certificates refused", error });
       if (this.#polling === undefined) setTimeout(() => this.#isStopped || this.reload(), certificateRetryMs).unref();

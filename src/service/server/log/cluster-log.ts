@@ -17,6 +17,25 @@ const outageTicks = 5;
 /** The connection to a frozen or unreachable peer stays open for up to 8 s, so only then does it prove anything. */
 const connectedTicksMin = 10;
 
+/** Further errors of one absence are not logged, since a member with several addresses may alternate between them. */
+const causesMax = 5;
+
+/** A member that is not connected. */
+interface Absence {
+  /** Null if it has not been connected since the start. */
+  readonly lostAtMs: number | null;
+  readonly isPlanned: boolean;
+  ticks: number;
+  readonly loggedCauses: Set<string>;
+}
+
+const absence = (lostAtMs: number | null, isPlanned: boolean): Absence => ({
+  lostAtMs,
+  isPlanned,
+  ticks: 0,
+  loggedCauses: new Set(),
+});
+
 const membersText = ({ voters, learners }: Configuration): string =>
   listed("voter", voters) + (learners.length === 0 ? "" : ` and ${listed("learner", learners)}`);
 
@@ -26,19 +45,19 @@ export class ClusterLog {
   readonly #log: Pick<ReplicaLog, "note" | "noteRoutine">;
   #view: ClusterView | null = null;
   #loggedMembers = "";
+  readonly #whyUnreached: (peer: NodeId) => string;
   readonly #connected = new Set<NodeId>();
-  /** When each disconnected member was lost. */
-  readonly #lostAtMs = new Map<NodeId, number>();
+  readonly #absences = new Map<NodeId, Absence>();
   /** Null while there is a leader, and before the first one. */
   #leaderLostAtMs: number | null = null;
   #outage = { ticks: 0, connectedTicks: 0, cause: "" };
   #jointTicks = 0;
-  #ticks = 0;
   #tickedAtMs: number | null = null;
   #isRemoved = false;
 
-  constructor(self: NodeId, log: Pick<ReplicaLog, "note" | "noteRoutine">) {
+  constructor(self: NodeId, log: Pick<ReplicaLog, "note" | "noteRoutine">, whyUnreached: (peer: NodeId) => string) {
     this.#self = self;
+    this.#whyUnreached = whyUnreached;
     this.#log = log;
   }
 
@@ -47,14 +66,14 @@ export class ClusterLog {
     this.#view = view;
     if (before === null) this.#logMembers();
     if (view.leader === null) {
-      if (before !== null && before.leader !== null) this.#onLeaderLost(before);
+      if (before !== null && before.leader !== null) this.#onLeaderLost(before, view.term);
     } else if (view.leader !== before?.leader || view.term !== before.term) this.#onLeader(view);
   }
 
   onEvent(event: TransportEvent | ReplicaEvent): void {
     if (event.kind === "removed") this.#isRemoved = true;
     else if (event.kind === "session opened") this.#onConnected(event.peer);
-    else if (event.kind === "session ended") this.#onDisconnected(event.peer, event.silentMs);
+    else if (event.kind === "session ended") this.#onDisconnected(event.peer, event);
   }
 
   tick(): void {
@@ -66,10 +85,9 @@ export class ClusterLog {
     this.#logMembers();
     this.#countJoint(view.configuration);
     const members = membersOf(view.configuration);
-    for (const peer of this.#lostAtMs.keys()) if (!members.includes(peer)) this.#lostAtMs.delete(peer);
+    for (const peer of this.#absences.keys()) if (!members.includes(peer)) this.#absences.delete(peer);
     if (this.#isRemoved || !members.includes(this.#self)) return;
-    this.#ticks++;
-    if (this.#ticks === outageTicks) this.#logUnseen(members);
+    for (const member of members) if (!this.#reaches(member)) this.#countAbsence(member);
     if (view.leader === null) this.#countOutage(view.configuration);
   }
 
@@ -88,11 +106,13 @@ export class ClusterLog {
     this.#log.note("cluster", "warn", text, "pause");
   }
 
-  #onLeaderLost({ leader, term }: ClusterView): void {
+  /** A handover raises the term at once. If a leader fails, the replica that notices it loses the leader before that. */
+  #onLeaderLost({ leader, term }: ClusterView, termNow: number): void {
     this.#checkPause();
     this.#leaderLostAtMs = performance.now();
-    if (leader === this.#self) this.#log.note("cluster", "warn", `is no longer the leader of term ${term}`, "leader");
-    else this.#log.noteRoutine("cluster", "warn", `lost its leader, replica ${leader}`, "leader");
+    const level = termNow > term || this.#absences.get(leader!)?.isPlanned === true ? "info" : "warn";
+    if (leader === this.#self) this.#log.note("cluster", level, `is no longer the leader of term ${term}`, "leader");
+    else this.#log.noteRoutine("cluster", level, `lost its leader, replica ${leader}`, "leader");
   }
 
   #onLeader({ leader, term }: ClusterView): void {
@@ -109,15 +129,15 @@ export class ClusterLog {
 
   #onConnected(peer: NodeId): void {
     this.#checkPause();
-    const lostAtMs = this.#lostAtMs.get(peer);
-    const gap = lostAtMs === undefined ? "" : ` again, after ${durationText(performance.now() - lostAtMs)}`;
+    const lostAtMs = this.#absences.get(peer)?.lostAtMs ?? null;
+    const gap = lostAtMs === null ? "" : ` again, after ${durationText(performance.now() - lostAtMs)}`;
     this.#connected.add(peer);
-    this.#lostAtMs.delete(peer);
+    this.#absences.delete(peer);
     if (this.#isFounding) return;
     this.#log.noteRoutine("cluster", "info", `connected to replica ${peer}${gap}`, `peer ${peer}`);
   }
 
-  #onDisconnected(peer: NodeId, silentMs: number | undefined): void {
+  #onDisconnected(peer: NodeId, { silentMs, isPlanned = false }: TransportEvent): void {
     this.#checkPause();
     this.#connected.delete(peer);
     if (this.#isFounding) return;
@@ -129,7 +149,9 @@ export class ClusterLog {
         `disconnected from replica ${peer}, which is not a member`,
         `peer ${peer}`,
       );
-    this.#lostAtMs.set(peer, performance.now() - (silentMs ?? 0));
+    this.#absences.set(peer, absence(performance.now() - (silentMs ?? 0), isPlanned));
+    if (isPlanned)
+      return this.#log.noteRoutine("cluster", "info", `replica ${peer} stops, as requested`, `peer ${peer}`);
     const lost = `lost the connection to replica ${peer}`;
     if (silentMs === undefined) this.#log.noteRoutine("cluster", "warn", `${lost}: it was closed`, `peer ${peer}`);
     else this.#log.note("cluster", "warn", `${lost}: nothing arrived for ${durationText(silentMs)}`, `peer ${peer}`);
@@ -144,9 +166,18 @@ export class ClusterLog {
     this.#loggedMembers = text;
   }
 
-  #logUnseen(members: readonly NodeId[]): void {
-    const unseen = members.filter((member) => !this.#reaches(member) && !this.#lostAtMs.has(member));
-    if (unseen.length > 0) this.#log.note("cluster", "warn", `has not reached ${listed("replica", unseen)} yet`);
+  /** Logs why a member stays away, and again whenever the cause changes. */
+  #countAbsence(peer: NodeId): void {
+    const away = this.#absences.get(peer) ?? absence(null, false);
+    const { lostAtMs, isPlanned, loggedCauses } = away;
+    this.#absences.set(peer, away);
+    away.ticks++;
+    if (away.ticks < outageTicks || loggedCauses.size >= causesMax) return;
+    const cause = this.#whyUnreached(peer);
+    if (loggedCauses.has(cause)) return;
+    loggedCauses.add(cause);
+    const text = lostAtMs === null ? `has not reached replica ${peer} yet` : `cannot reach replica ${peer}`;
+    this.#log.note("cluster", isPlanned ? "info" : "warn", `${text}: ${cause}`, `peer ${peer}`);
   }
 
   #countJoint(configuration: Configuration): void {

@@ -12,12 +12,13 @@ beforeEach(() => void vi.useFakeTimers({ now: 0, toFake: ["Date", "performance",
 afterEach(() => void vi.useRealTimers());
 
 const configuration = configurationOf([0, 1, 2]);
+const whyUnreached = (peer: number) => `db${peer}:7600 (no answer)`;
 
 /** Replica 0, which follows replica 1. */
 const following = () => {
   const lines: string[] = [];
   const log = new ReplicaLog((event) => lines.push(`${eventLevel(event)} ${logText(event)}`));
-  const cluster = new ClusterLog(0, log);
+  const cluster = new ClusterLog(0, log, whyUnreached);
   const connect = (peer: number) => cluster.onEvent({ kind: "session opened", peer, session: 1, features: [] });
   const run = (ms: number): void => {
     for (let passedMs = 0; passedMs < ms; passedMs += tickMs) {
@@ -44,9 +45,25 @@ it("an hour without a majority takes a few lines, which say who was missing and 
     "warn lost the connection to replica 1: it was closed",
     "warn lost the connection to replica 2: nothing arrived for 6.0 s",
     "warn lost its leader, replica 1",
+    "warn cannot reach replica 1: db1:7600 (no answer)",
+    "warn cannot reach replica 2: db2:7600 (no answer)",
     "error has had no leader for 5 s, and no majority: it is not connected to voters 1, 2",
     "info connected to replica 2 again, after 60 min",
     "info is the leader in term 2, after 60 min without a leader",
+  ]);
+});
+
+it("a handover and a planned stop warn of nothing, however long the replica stays away", () => {
+  const { lines, cluster, run } = following();
+  cluster.onView({ term: 2, leader: null, configuration });
+  cluster.onView({ term: 2, leader: 2, configuration });
+  cluster.onEvent({ kind: "session ended", peer: 1, session: 1, isPlanned: true });
+  run(60_000);
+  expect(lines).toEqual([
+    "info lost its leader, replica 1",
+    "info follows replica 2, the leader in term 2, after 0 ms without a leader",
+    "info replica 1 stops, as requested",
+    "info cannot reach replica 1: db1:7600 (no answer)",
   ]);
 });
 
@@ -69,7 +86,7 @@ it.each([
   ["a replica of a new cluster leaves out", 0, []],
 ])("%s the connections that precede its first leader", (_, term, expected) => {
   const lines: string[] = [];
-  const cluster = new ClusterLog(0, new ReplicaLog((event) => lines.push(`${logText(event)}`)));
+  const cluster = new ClusterLog(0, new ReplicaLog((event) => lines.push(`${logText(event)}`)), whyUnreached);
   cluster.onView({ term, leader: null, configuration });
   cluster.onEvent({ kind: "session opened", peer: 1, session: 1, features: [] });
   expect(lines.filter((line) => line.startsWith("connected"))).toEqual(expected);
@@ -77,7 +94,11 @@ it.each([
 
 it("a replica reports after 5 s the members that it has never reached", () => {
   const lines: string[] = [];
-  const cluster = new ClusterLog(0, new ReplicaLog((event) => lines.push(`${eventLevel(event)} ${logText(event)}`)));
+  const cluster = new ClusterLog(
+    0,
+    new ReplicaLog((event) => lines.push(`${eventLevel(event)} ${logText(event)}`)),
+    whyUnreached,
+  );
   cluster.onView({ term: 1, leader: 1, configuration });
   cluster.onEvent({ kind: "session opened", peer: 1, session: 1, features: [] });
   for (let second = 1; second <= 4; second++) cluster.tick();
@@ -87,7 +108,7 @@ it("a replica reports after 5 s the members that it has never reached", () => {
     "info connected to replica 1",
   ]);
   cluster.tick();
-  expect(lines.splice(0)).toEqual(["warn has not reached replica 2 yet"]);
+  expect(lines.splice(0)).toEqual(["warn has not reached replica 2 yet: db2:7600 (no answer)"]);
   for (let second = 6; second <= 60; second++) cluster.tick();
   expect(lines).toEqual([]);
 });
@@ -95,7 +116,7 @@ it("a replica reports after 5 s the members that it has never reached", () => {
 it("a line is routine if every replica writes one like it for the same event", () => {
   const shown: unknown[] = [];
   const log = new ReplicaLog((event) => event.kind === "notice" && !event.isRoutine && shown.push(event.text));
-  const cluster = new ClusterLog(0, log);
+  const cluster = new ClusterLog(0, log, whyUnreached);
   cluster.onView({ term: 1, leader: 1, configuration });
   cluster.onEvent({ kind: "session opened", peer: 1, session: 1, features: [] });
   cluster.onEvent({ kind: "session ended", peer: 1, session: 1 });

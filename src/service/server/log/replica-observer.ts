@@ -1,3 +1,4 @@
+import type { NodeId } from "../../../model/index.ts";
 import type { HostEvent } from "../../host/index.ts";
 import type { ReplicaStatus, Restore } from "../../replication/index.ts";
 import { packageVersion } from "../../wire/package-version.ts";
@@ -8,6 +9,11 @@ import { RaftObserver } from "./raft-observer.ts";
 import type { ReplicaLog } from "./replica-log.ts";
 import { StateAlarm } from "./state-alarm.ts";
 import { StoreLog } from "./store-log.ts";
+
+interface ObservedReplica {
+  readonly askStatus: () => void;
+  readonly whyUnreached: (peer: NodeId) => string;
+}
 
 /** Turns what one incarnation of a replica sees into lines of its log. */
 export class ReplicaObserver {
@@ -21,11 +27,11 @@ export class ReplicaObserver {
   #timer: NodeJS.Timeout | undefined;
   #isStopped = false;
 
-  constructor(configuration: ReplicaConfiguration, log: ReplicaLog, askStatus: () => void) {
+  constructor(configuration: ReplicaConfiguration, log: ReplicaLog, { askStatus, whyUnreached }: ObservedReplica) {
     this.log = log;
     this.#configuration = configuration;
     this.#askStatus = askStatus;
-    this.#cluster = new ClusterLog(configuration.member, log);
+    this.#cluster = new ClusterLog(configuration.member, log, whyUnreached);
     this.#alarm = new StateAlarm(log, askStatus);
     this.raft = new RaftObserver(log.note, (view) => this.#isStopped || this.#cluster.onView(view));
     this.store = new StoreLog(log, (index) => this.raft.isCurrent(index));

@@ -19,5 +19,5 @@ it("a long lease counts down between log entries, but not through a pause", () =
   };
   expect([remainingAfter(0), remainingAfter(14_000)]).toEqual([3_600_000, 3_586_000]);
   machine.passTime!(state, 14_000);
-  expect([remainingAfter(1_000), remainingAfter(600_000)]).toEqual([3_585_000, 3_550_000]);
+  expect([remainingAfter(1_000), remainingAfter(600_000)]).toEqual([3_585_000, 3_571_000]);
 });

@@ -6,6 +6,9 @@ interface LeaseResult {
   readonly remainingMs: number;
 }
 
+/** By default, an idle leader logs the time this often, however long the leases are. */
+const entryGapMsMax = 15_000;
+
 const isLease = (result: unknown): result is LeaseResult => Object(result).kind === "lease";
 
 /**
@@ -23,7 +26,7 @@ export class LeaseClock {
   current<Result>(result: Result): Result {
     if (!isLease(result)) return result;
     // A longer gap between entries is an outage or a pause, during which leases don't age.
-    const ageMs = Math.floor(Math.min(performance.now() - this.#entryAtMs, lostShareMax * result.ttlMs));
+    const ageMs = Math.floor(Math.min(performance.now() - this.#entryAtMs, lostShareMax * result.ttlMs, entryGapMsMax));
     return { ...result, remainingMs: Math.max(0, result.remainingMs - ageMs) };
   }
 }

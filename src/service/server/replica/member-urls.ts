@@ -1,5 +1,7 @@
 import type { NodeId } from "../../../model/index.ts";
+import { type Address, isWildcard } from "../../host/address.ts";
 import { etcdUrlAmong } from "../../replication/client-urls.ts";
+import { addressOf } from "../../wire/configuration-fields.ts";
 import { etcdUrlOf, urlOf } from "../config/etcd-configuration.ts";
 import type { ReplicaConfiguration } from "../config/replica-configuration.ts";
 import type { MemberRegistry } from "./member-registry.ts";
@@ -9,6 +11,14 @@ export interface MemberUrls {
   readonly peer: string | undefined;
   readonly client: string | undefined;
 }
+
+/** A replica that listens for peers on all interfaces knows its host only from the URL of its etcd listener. */
+const ownPeerAddress = (configuration: ReplicaConfiguration, members: MemberRegistry): Address | undefined => {
+  const listened = members.peers.addresses.get(configuration.member);
+  const etcdUrl = etcdUrlOf(configuration);
+  if (listened === undefined || etcdUrl === undefined || !isWildcard(listened.host)) return listened;
+  return addressOf(`${new URL(etcdUrl).hostname}:${listened.port}`);
+};
 
 /**
  * The URLs of a member. Until the log has its etcd URL, that URL is taken from the `features` that the member has
@@ -20,7 +30,7 @@ export const memberUrlsOf = (
   members: MemberRegistry,
   features: readonly string[],
 ): MemberUrls => {
-  const peer = members.peers.addresses.get(id);
+  const peer = id === configuration.member ? ownPeerAddress(configuration, members) : members.peers.addresses.get(id);
   const logged = members.urls.get(id);
   const client = logged === undefined ? etcdUrlAmong(features) : (logged ?? undefined);
   return {

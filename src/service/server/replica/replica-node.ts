@@ -1,6 +1,7 @@
 import type { NodeId } from "../../../model/index.ts";
 import type { Repair } from "../../consensus/raft/index.ts";
-import { withObserver } from "../../host/host-observer.ts";
+import { isWildcard } from "../../host/address.ts";
+import { type HostObserver, withObserver } from "../../host/host-observer.ts";
 import { type HostEvent, NodeHost } from "../../host/index.ts";
 import { withRepair } from "../../host/repair/repair-options.ts";
 import type { TimerSource } from "../../host/timers/timer-source.ts";
@@ -9,12 +10,13 @@ import { featureNames, frontEndFeatures } from "../../host/transport/features.ts
 import { type ClientUrls, isEtcdFeature } from "../../replication/client-urls.ts";
 import type { MemberAddress, ReplicaStatus, Restore } from "../../replication/index.ts";
 import type { ReplicaReport } from "../../wire/client-protocol.ts";
-import { addressText } from "../../wire/configuration-fields.ts";
+import { addressOf, addressText } from "../../wire/configuration-fields.ts";
 import { packageVersion } from "../../wire/package-version.ts";
 import { HostSeries } from "../admin/metrics-host.ts";
 import { showsAccessControl } from "../requests/rights-gate.ts";
 import { waitUntil } from "../wait-until.ts";
 import { type MemberRegistry, membersIn } from "./member-registry.ts";
+import { PeerLinks } from "./peer-links.ts";
 import type { ConsensusOptions } from "./raft-stack.ts";
 import type { Repairs } from "./repairs.ts";
 import type { ReplicaEvent } from "./replica-event.ts";
@@ -58,8 +60,7 @@ export class ReplicaNode {
   #newUrls: ClientUrls | null = null;
   /** The peers whose latest greeting lacked a feature that the front ends need. */
   readonly #olderPeers = new Set<NodeId>();
-  /** The peers with an open session, oldest session first. */
-  readonly #linkedPeers = new Set<NodeId>();
+  readonly #links: PeerLinks;
   #status: ReplicaStatus | null = null;
   #isSpaceLow = false;
   /** The host is replacing a damaged file, from a copy or from memory. */
@@ -91,6 +92,7 @@ export class ReplicaNode {
     this.#repairs = repairs;
     this.#options = options;
     this.#members = members;
+    this.#links = new PeerLinks(options.configuration.member);
     this.#waiting = waitingReplica(options.configuration.voters, this.#indications);
   }
 
@@ -162,12 +164,17 @@ export class ReplicaNode {
     return ![...membersIn(this.#status!.configuration)].some((member) => this.#olderPeers.has(member));
   }
 
-  /** The client addresses of the members. */
+  /** The client addresses of the members, without this replica's own if that only says where it listens. */
   get endpoints(): ReplicaReport["endpoints"] {
     return [...membersIn(this.#status!.configuration)].flatMap((id) => {
       const client = this.#members.clientOf(id);
-      return client === undefined ? [] : [{ id, client }];
+      return client === undefined || isWildcard(addressOf(client)?.host ?? "") ? [] : [{ id, client }];
     });
+  }
+
+  /** The address of a member that is not connected, and the last error. */
+  whyUnreached(peer: NodeId): string {
+    return this.#links.whyUnreached(peer, this.#members.peers.addresses.get(peer), this.#host.refusals.get(peer));
   }
 
   /** @throws what `NodeHost.start` throws. */
@@ -175,10 +182,17 @@ export class ReplicaNode {
     const { configuration, storage, onMark } = this.#options;
     const { cluster, member, directory, security } = configuration;
     const features = consensus.features ?? featureNames;
+    const { series } = this;
+    const observer: HostObserver = {
+      onSync: (ms) => series.onSync(ms),
+      onRoundTrip: (peer, ms) => series.onRoundTrip(peer, ms),
+      onSendFailed: (peer) => series.onSendFailed(peer),
+      onDialFailed: (peer, address, why) => this.#links.onDialFailed(peer, address, why),
+    };
     this.#events = events;
     this.#host = await NodeHost.start({
       ...(storage === undefined ? {} : { storage }),
-      ...withRepair(withObserver(withTimerSource(consensus, timers), this.series), {
+      ...withRepair(withObserver(withTimerSource(consensus, timers), observer), {
         ...this.#repairs.takeOptions(),
         isAlone: this.#options.raft?.isSurvivor === true || this.#members.isAlone,
         onRewriting: (isRewriting) => this.#onRewriting(isRewriting),
@@ -249,6 +263,9 @@ export class ReplicaNode {
       endpoints: this.endpoints,
       peers: [...this.#members.peers.addresses].map(([id, address]) => ({ id, peer: addressText(address) })),
       unlinked: [...refusals].map(([id, why]) => ({ id, why })),
+      unreached: [...membersIn(this.#status!.configuration)]
+        .filter((id) => id !== configuration.member && !this.#links.linked.has(id))
+        .map((id) => ({ id, why: this.whyUnreached(id) })),
       ...(configuration.etcd && { servesEtcd: true }),
       ...(waitsFor === null ? {} : { waitsFor }),
     };
@@ -276,12 +293,12 @@ export class ReplicaNode {
   async handOver(): Promise<void> {
     if (!this.acceptsOperations || !this.isRunning || this.#status === null) return;
     const { role, configuration } = this.status();
-    const linked = [...this.#linkedPeers].filter((peer) => configuration.voters.includes(peer));
+    const linked = [...this.#links.linked].filter((peer) => configuration.voters.includes(peer));
     if (role !== "leader" || 2 * linked.length <= configuration.voters.length) return;
     const to = linked[0]!;
     this.requests.operate(0, { kind: "transfer", to });
     const hasMoved = (): boolean => ![null, this.identity.member].includes(this.status().leader);
-    await waitUntil(() => hasMoved() || !this.#linkedPeers.has(to), handOverMsMax);
+    await waitUntil(() => hasMoved() || !this.#links.linked.has(to), handOverMsMax);
   }
 
   /** Frees the disk space of deleted data now. Resolves when that is done, or after `waitMsMax` while it goes on. */
@@ -313,13 +330,13 @@ export class ReplicaNode {
 
   #onHostEvent(event: HostEvent): void {
     if (event.kind === "removed") this.#members.onRemoved(event.peer);
-    else if (event.kind === "session ended") this.#linkedPeers.delete(event.peer);
+    else if (event.kind === "session ended") this.#links.onEnded(event.peer);
     else if (event.kind === "space low" || event.kind === "space back") {
       this.#isSpaceLow = event.kind === "space low";
       this.requests.takeCommands(!this.#isSpaceLow);
     } else if (event.kind === "session opened") {
       const { peer, features } = event;
-      this.#linkedPeers.add(peer);
+      this.#links.onOpened(peer);
       this.#members.onSessionOpened(peer);
       if (frontEndFeatures.every((name) => features.includes(name))) this.#olderPeers.delete(peer);
       else this.#olderPeers.add(peer);

@@ -67,7 +67,10 @@ export class RunningReplica {
     this.#options = options;
     this.#socketServer = socketServer;
     this.#log = new ReplicaLog(options.onEvent);
-    this.#observer = new ReplicaObserver(configuration, this.#log, () => this.#node.requests.askStatus());
+    this.#observer = new ReplicaObserver(configuration, this.#log, {
+      askStatus: () => this.#node.requests.askStatus(),
+      whyUnreached: (peer) => this.#node.whyUnreached(peer),
+    });
     const onMark = (module: string, name: string): void => {
       this.#observer.raft.onMark(name);
       options.onMark?.(module, name);

@@ -3,7 +3,7 @@ import { clientUrlsFeature } from "../../replication/client-urls.ts";
 import { coordinationFeature, hashCostsFeature } from "../../replication/entry.ts";
 import type { Volume } from "../../replication/files/volume.ts";
 import { withFiles } from "../../replication/files/with-files.ts";
-import type { MachineOnVolume, StateMachine, StateSize } from "../../replication/state-machine.ts";
+import type { MachineOnVolume, MachinePolicy, StateMachine, StateSize } from "../../replication/state-machine.ts";
 import { stoppingOnFault } from "../../replication/stops-on-fault.ts";
 import { acceptHashCosts, endTokens, storeAccess } from "../auth/store-access.ts";
 import { type Disk, defaultLayout, type Layout } from "../backend/stream.ts";
@@ -76,6 +76,14 @@ const leaseLimits = (bounds: Limits, given: Partial<Limits>, context: CommandCon
   return context.isMetered ? bounds : { ...bounds, ttlMsMax: given.ttlMsMax ?? 86_400_000 };
 };
 
+const storePolicy = (bounds: Limits): MachinePolicy<KeyValueState> => ({
+  propose: ({ hasFiles, memoryBytes }) => ({
+    ...policyOf(bounds.retention, hasFiles),
+    ...(memoryBytes && { indexBytesMax: memoryBytes }),
+  }),
+  adopt: (state, policy, timeMs) => adoptPolicy(state, policy as Policy, timeMs),
+});
+
 /** The store on the files of one replica. */
 export const storeOnVolume = (
   volume: Volume,
@@ -98,13 +106,7 @@ export const storeOnVolume = (
       if (feature === coordinationFeature) enableCoordination(state);
       if (feature === hashCostsFeature) acceptHashCosts(state);
     },
-    policy: {
-      propose: ({ hasFiles, memoryBytes }) => ({
-        ...policyOf(bounds.retention, hasFiles),
-        ...(memoryBytes && { indexBytesMax: memoryBytes }),
-      }),
-      adopt: (state, policy, timeMs) => adoptPolicy(state, policy as Policy, timeMs),
-    },
+    policy: storePolicy(bounds),
     // Requests about users and roles have types of their own, which the other code of the store never sees.
     access: storeAccess as NonNullable<StoreOnVolume["access"]>,
     isKeepAlive: (command) => command?.kind === "renew" || command?.kind === "grant",

@@ -1,7 +1,8 @@
 // Makes the content of a replica's configuration file from etcd's flags. Absent flags have etcd's defaults.
 import { join, resolve } from "node:path";
+import { isWildcard } from "../../../../service/host/address.ts";
 import type { Address } from "../../../../service/host/index.ts";
-import { isLoopback, isWildcard } from "../../../../service/server/config/etcd-configuration.ts";
+import { isLoopback } from "../../../../service/server/config/etcd-configuration.ts";
 import { addressText } from "../../../../service/wire/configuration-fields.ts";
 import type { EtcdUrl, FlagValues } from "./flag-values.ts";
 

@@ -1,6 +1,6 @@
 import { leaderIn, type ServiceConnection } from "../../../../service/client/index.ts";
+import { isWildcard } from "../../../../service/host/address.ts";
 import type { Address } from "../../../../service/host/index.ts";
-import { isWildcard } from "../../../../service/server/config/etcd-configuration.ts";
 import type { OperatorAnswer } from "../../../../service/wire/client-protocol.ts";
 import { addressOf } from "../../../../service/wire/configuration-fields.ts";
 import { addressText, type ReplicaReport } from "../../../../service/wire/index.ts";
@@ -20,11 +20,14 @@ export interface Member {
 /** Resolves if replica `id` answers at a client address. */
 export type Probe = (id: number, client: Address) => Promise<OperatorAnswer>;
 
-/** A replica may know itself only by the address that it listens on. */
-const reachable = (addresses: readonly (string | undefined)[]): string | null =>
-  addresses.find((one) => one !== undefined && !isWildcard(addressOf(one)?.host ?? "")) ??
-  addresses.find(Boolean) ??
-  null;
+/** A replica may know itself only by the address that it listens on. Then it is on the host at which we reach it. */
+const reachable = (texts: readonly (string | undefined)[], dialed: Address | undefined): string | null => {
+  const addresses = texts.flatMap((text) => addressOf(text ?? "") ?? []);
+  const [listened] = addresses;
+  const address =
+    addresses.find(({ host }) => !isWildcard(host)) ?? (listened && dialed && { ...listened, host: dialed.host });
+  return address === undefined ? null : addressText(address);
+};
 
 /** The members as the leader knows them, or another replica if there is no leader. */
 export const membersOf = async (connection: Connection, probe: Probe): Promise<readonly Member[]> => {
@@ -51,8 +54,11 @@ export const membersOf = async (connection: Connection, probe: Probe): Promise<r
       return {
         id,
         kind: voters.includes(id) ? "voter" : learners.includes(id) ? "learner" : "leaving",
-        peer: reachable(reports.map(({ peers }) => peers?.find((one) => one.id === id)?.peer)),
-        client: reachable([...clients, dialed && addressText(dialed)]),
+        peer: reachable(
+          reports.map(({ peers }) => peers?.find((one) => one.id === id)?.peer),
+          dialed,
+        ),
+        client: reachable([...clients, dialed && addressText(dialed)], dialed),
         responds: answers.some(({ member }) => member === id) || late.includes(id),
       };
     });

@@ -1,5 +1,6 @@
 import { isIP } from "node:net";
-import { isLoopback, isWildcard } from "../../../../service/server/config/etcd-configuration.ts";
+import { isWildcard } from "../../../../service/host/address.ts";
+import { isLoopback } from "../../../../service/server/config/etcd-configuration.ts";
 import { addressOf, addressText } from "../../../../service/wire/configuration-fields.ts";
 import { addressAt, listenHostOf } from "./hosts.ts";
 

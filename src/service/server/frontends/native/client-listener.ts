@@ -7,6 +7,7 @@ import type { Identity } from "../../requests/caller.ts";
 import type { FrontEndHandler } from "../../requests/request-handler.ts";
 import { type ClientLimits, defaultClientLimits } from "../client-limits.ts";
 import { ConnectionGate } from "../connection-gate.ts";
+import { isDisconnect } from "../disconnect.ts";
 import { detectHttp } from "../http/detect-http.ts";
 import type { ClientSocketServer } from "../socket-server.ts";
 import { NativeConnection, type NativeProtocolOptions } from "./native-connection.ts";
@@ -70,9 +71,10 @@ export class ClientListener {
     const { onHttp } = this.#options;
     const late = setTimeout(() => socket.destroy(new Error("no greeting in time")), timerMs(this.#limits.helloMsMax));
     if (onHttp === undefined) return this.#serveNative(socket, identity, late, onRefused);
-    socket.once("close", () => clearTimeout(late)).on("error", onRefused);
+    const onError = (error: Error): void => void (isDisconnect(error) || onRefused(error));
+    socket.once("close", () => clearTimeout(late)).on("error", onError);
     detectHttp(socket, (isHttp) => {
-      socket.off("error", onRefused);
+      socket.off("error", onError);
       if (!isHttp) return this.#serveNative(socket.resume(), identity, late, onRefused);
       clearTimeout(late);
       onHttp(

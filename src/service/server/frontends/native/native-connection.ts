@@ -160,7 +160,7 @@ export class NativeConnection {
     if (connection !== null) handler.close(connection);
     if (error === null) return;
     // A client that crashed or disconnected was not refused.
-    if (connection === null || !isDisconnect(error)) onRefused(error);
+    if (!isDisconnect(error)) onRefused(error);
     else if ((error as NodeJS.ErrnoException).code === "ETIMEDOUT")
       onSilent?.(`closed the connection of a silent client: ${error.message}`, this.#caller.address);
   }

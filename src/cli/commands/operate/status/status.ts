@@ -1,49 +1,24 @@
 import type { Command } from "commander";
-import { majorityOf, type NodeId } from "../../../model/index.ts";
-import { byteSize, counted } from "../../../model/text/numbers.ts";
-import { leaderIn, ServiceConnection } from "../../../service/client/index.ts";
-import { readLocalCluster, waitingText } from "../../../service/server/index.ts";
-import { listed } from "../../../service/server/log/phrases.ts";
-import { repairText } from "../../../service/server/replica/repair-text.ts";
-import { addressText, type ReplicaReport, readClusterFile } from "../../../service/wire/index.ts";
-import { exitUnavailable, exitViolated } from "../../../tools/errors/exit-code.ts";
-import { wrapText } from "../../../tools/reports/text/terminal-text.ts";
-import { type ClusterFlags, clusterFileOf, namedClusterFile } from "../../options/cluster-flags.ts";
-import { addClusterOptions, exitCodes } from "../../options/cluster-options.ts";
-import type { Finish } from "../../options/common-options.ts";
-import { dataDefault } from "../../options/data-default.ts";
-import { loginOf } from "../../options/passwords.ts";
-import { complain, print, printJson, terminalOf } from "../../terminal/terminal.ts";
-import { startCommandOf } from "./start-command.ts";
+import type { NodeId } from "../../../../model/index.ts";
+import { byteSize, counted } from "../../../../model/text/numbers.ts";
+import { ServiceConnection } from "../../../../service/client/index.ts";
+import { readLocalCluster, waitingText } from "../../../../service/server/index.ts";
+import { listed } from "../../../../service/server/log/phrases.ts";
+import { safeLine } from "../../../../service/server/log/safe-text.ts";
+import { addressText, type ReplicaReport, readClusterFile } from "../../../../service/wire/index.ts";
+import { exitUnavailable, exitViolated } from "../../../../tools/errors/exit-code.ts";
+import { wrapText } from "../../../../tools/reports/text/terminal-text.ts";
+import { type ClusterFlags, clusterFileOf, namedClusterFile } from "../../../options/cluster-flags.ts";
+import { addClusterOptions, exitCodes } from "../../../options/cluster-options.ts";
+import type { Finish } from "../../../options/common-options.ts";
+import { dataDefault } from "../../../options/data-default.ts";
+import { loginOf } from "../../../options/passwords.ts";
+import { complain, print, printJson, terminalOf } from "../../../terminal/terminal.ts";
+import { startCommandOf } from "../start-command.ts";
+import { lookAt } from "./look.ts";
+import { causeOfNoLeader, diskMsMax, weaknessesOf, whyUnreachable } from "./weaknesses.ts";
 
 const hashText = (hash: number): string => hash.toString(16).padStart(14, "0");
-
-const pauseMs = 50;
-/**
- * Limits the retries: under load the replicas may never be at the same index, and a silent replica makes each attempt
- * slow.
- */
-const lookMsMax = 1_000;
-
-const areAtOneIndex = (reports: readonly (ReplicaReport | null)[]): boolean =>
-  new Set(reports.filter((report) => report !== null).map(({ hashedAt }) => hashedAt)).size <= 1;
-
-/**
- * The status of all replicas. Retries until all respond and are at the same index, since only then can their hashes be
- * compared.
- */
-const look = async (
-  connection: ServiceConnection<unknown, unknown, unknown, unknown>,
-): Promise<ReadonlyMap<NodeId, ReplicaReport | null>> => {
-  for (let untilMs: number | undefined; ; ) {
-    const status = await connection.status();
-    untilMs ??= performance.now() + lookMsMax;
-    const reports = [...status.values()];
-    // On a busy machine, a healthy replica may not have finished its handshake yet.
-    if (performance.now() >= untilMs || (!reports.includes(null) && areAtOneIndex(reports))) return status;
-    await new Promise((resolve) => setTimeout(resolve, pauseMs));
-  }
-};
 
 /** Options of `quorate status`. */
 export interface StatusFlags extends ClusterFlags {
@@ -56,72 +31,38 @@ export const status = async (flags: StatusFlags): Promise<number> => {
     cluster: file,
     ...(await loginOf(flags)),
   });
-  const reports = await look(connection);
-  const leading = leaderIn([...reports.values()]);
+  const look = await lookAt(connection);
+  const { reports, answers, leading } = look;
   const leader = leading?.member ?? null;
   const { endpoints } = connection;
   const starts = startsOf(flags);
-  const replicas = [...reports].map(([id, report]) =>
-    rowOf(id, addressText(endpoints.get(id)!), report, starts.get(id) ?? null),
-  );
-  if (flags.json === true) printJson({ cluster: file.cluster, leader, replicas });
+  const replicas = [...reports].map(([id, report]) => ({
+    ...rowOf(id, addressText(endpoints.get(id)!), report, starts.get(id) ?? null),
+    ...(report === null && { unreachable: whyUnreachable(id, look) }),
+  }));
+  const weaknesses = weaknessesOf(look);
+  if (flags.json === true) printJson({ cluster: file.cluster, leader, replicas, weaknesses });
   else printTable(file.cluster, leading, replicas);
   const unlike = unlikeAt(replicas);
   if (unlike !== null)
     complain(
       `quorate: ALARM: replicas have different states after entry ${unlike}: the state machine is not deterministic, or a disk returned wrong data.`,
     );
-  const faulty = replicas.filter(({ stateFault }) => stateFault !== undefined);
-  for (const { id, stateFault } of faulty) complain(`quorate: ALARM: replica ${id}: ${stateFault}`);
-  const weakness = weaknessOf(leader, replicas);
-  if (weakness !== null) complain(`quorate: ${weakness}`);
+  const faults = new Set(replicas.flatMap(({ stateFault }) => stateFault ?? []));
+  for (const fault of faults) {
+    const ids = replicas.filter(({ stateFault }) => stateFault === fault).map(({ id }) => id);
+    complain(`quorate: ALARM: ${listed("replica", ids)}: ${safeLine(fault)}.`);
+  }
+  for (const weakness of weaknesses) complain(`quorate: ${weakness}`);
   for (const { id, waitsFor } of replicas)
     if (waitsFor !== undefined) complain(`quorate: replica ${id} is ${waitingText(waitsFor)}.`);
   if (leader === null) {
-    const cause = causeOfNoLeader([...reports.values()].filter((report) => report !== null));
+    const cause = causeOfNoLeader(answers);
     if (cause !== null) complain(`quorate: ${cause}`);
     return exitUnavailable;
   }
-  if (unlike !== null || faulty.length > 0) return exitViolated;
-  return flags.strict === true && weakness !== null ? exitUnavailable : 0;
-};
-
-/** Why no leader can be elected, if the replicas that respond show it. */
-const causeOfNoLeader = (reports: readonly ReplicaReport[]): string | null => {
-  // A replica that has lost its log may have lost the latest change of members too.
-  const [known] = reports.toSorted(
-    (one, other) => Number(one.repair === "log") - Number(other.repair === "log") || other.commit - one.commit,
-  );
-  if (known === undefined || known.waitsFor !== undefined) return null;
-  const { voters } = known.configuration;
-  const running = reports.filter(({ member }) => voters.includes(member));
-  const majority = majorityOf(voters.length);
-  if (running.filter(({ repair }) => repair === "log").length >= majority)
-    return "A majority of the voters has lost its log, so the replicas can't repair each other. Restore the last snapshot, or run `quorate recover` for an undamaged replica.";
-  return running.length < majority
-    ? `A leader needs ${majority} of ${counted(voters.length, "voter")}: start those that are down.`
-    : null;
-};
-
-/** Problems of a cluster that still works, but may not survive one more failure. */
-const weaknessOf = (leader: NodeId | null, replicas: readonly Row[]): string | null => {
-  const missing = replicas.filter(({ pid }) => pid === null).map(({ id }) => id);
-  const full = replicas.filter(({ spaceLow }) => spaceLow === true).map(({ id }) => id);
-  const behind = replicas.filter(({ behindForSpace }) => behindForSpace === true).map(({ id }) => id);
-  const refuses = replicas.some(({ id, spaceLow, refusesWrites }) => id === leader && (refusesWrites ?? spaceLow));
-  const sentences = [
-    ...(missing.length === 0
-      ? []
-      : [`${missing.length} of ${replicas.length} replicas unreachable: ${missing.join(", ")}.`]),
-    ...full.map(
-      (id) =>
-        `The disk of replica ${id} is nearly full or out of inodes${behind.includes(id) ? ", and can't follow the leader" : ""}.`,
-    ),
-    ...behind.flatMap((id) => (full.includes(id) ? [] : `Replica ${id} has no disk space for the leader's snapshot.`)),
-    ...(refuses ? ["The leader rejects writes: it or a majority lacks disk space."] : []),
-    ...replicas.flatMap(({ id, repair }) => (repair === null ? [] : `Replica ${id} ${repairText(repair)}.`)),
-  ];
-  return sentences.length === 0 ? null : sentences.join(" ");
+  if (unlike !== null || faults.size > 0) return exitViolated;
+  return flags.strict === true && weaknesses.length > 0 ? exitUnavailable : 0;
 };
 
 /** The index at which the states of two replicas differ; null if there is none. */
@@ -175,8 +116,6 @@ const rowOf = (id: NodeId, endpoint: string, report: ReplicaReport | null, start
 
 type Row = ReturnType<typeof rowOf>;
 
-/** A replica whose disk is stalled this long cannot report its current role. */
-const diskMsMax = 1_000;
 const roleText = ({ id, role, syncPendingMs, repair }: Row, learners: readonly NodeId[]): string => {
   if ((syncPendingMs ?? 0) > diskMsMax) return "waits for disk";
   if (repair !== null && role !== "leader") return "repairing";
@@ -241,7 +180,10 @@ export const declareStatus = (command: Command, finish: Finish): void => {
     .description(
       "Shows the leader, the size of the store, and the progress, version and state hash of each replica. Hashes are comparable only at the same log index, so the command waits briefly until the replicas have reached the same one.",
     )
-    .option("--strict", "also exit with 75 if a replica is unreachable, under repair, or short of disk space")
-    .addHelpText("after", exitCodes("the states of replicas differ"))
+    .option(
+      "--strict",
+      "also exit with 75 unless it is safe to stop a replica: all must be connected, follow the leader closely, and have healthy disks",
+    )
+    .addHelpText("after", exitCodes("the states of replicas differ, or the state machine has a fault"))
     .action(async (flags) => finish(await status(flags)));
 };
