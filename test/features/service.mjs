@@ -180,6 +180,23 @@ export const service = {
     ],
     refuses: ["test/e2e/service/alarm.test.ts", "test/e2e/service/user-errors.test.ts"],
   },
+  "store: bugs in a custom state machine": {
+    sources: [
+      "src/service/replication/apply/",
+      "src/service/server/log/state-alarm.ts",
+      "src/course/service-scenarios/replication/checked-machine.ts",
+    ],
+    works: tests("test/e2e/service/machine-faults.slow.test.ts", "a state that can't be saved", "timers that fail"),
+    refuses: [
+      "test/e2e/service/machine-faults.slow.test.ts: faults that stop a replica",
+      "src/course/service-scenarios/replication/checked-machine.slow.test.ts: is a violation (0)",
+    ],
+  },
+  "host names": {
+    sources: ["src/service/host/names/"],
+    works: "test/e2e/service/names.slow.test.ts: names resolve as the system resolves them",
+    refuses: "test/e2e/service/names.slow.test.ts: dead, slow and moved names",
+  },
   "store: replicas inside an application": {
     sources: ["docs/store/embedding.md", "src/service/server/serve.ts"],
     works: "test/e2e/service/embedding.slow.test.ts",

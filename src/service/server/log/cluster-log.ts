@@ -76,18 +76,19 @@ export class ClusterLog {
     else if (event.kind === "session ended") this.#onDisconnected(event.peer, event);
   }
 
-  tick(): void {
+  /** `founders` are the voters in the configuration file. They count until the cluster is founded, and there is a view. */
+  tick(founders: readonly NodeId[] = []): void {
     this.#checkPause();
     this.#tickedAtMs = performance.now();
     const view = this.#view;
-    if (view === null) return;
+    if (view === null) return this.#countAbsences(founders);
     // Members are logged by ticks, since a replica that catches up passes through old configurations.
     this.#logMembers();
     this.#countJoint(view.configuration);
     const members = membersOf(view.configuration);
     for (const peer of this.#absences.keys()) if (!members.includes(peer)) this.#absences.delete(peer);
     if (this.#isRemoved || !members.includes(this.#self)) return;
-    for (const member of members) if (!this.#reaches(member)) this.#countAbsence(member);
+    this.#countAbsences(members);
     if (view.leader === null) this.#countOutage(view.configuration);
   }
 
@@ -164,6 +165,10 @@ export class ClusterLog {
     if (this.#loggedMembers === "") this.#log.noteRoutine("cluster", "info", `the members are ${text}`, "members");
     else this.#log.note("cluster", "info", `the members are now ${text}`, "members");
     this.#loggedMembers = text;
+  }
+
+  #countAbsences(members: readonly NodeId[]): void {
+    for (const member of members) if (!this.#reaches(member)) this.#countAbsence(member);
   }
 
   /** Logs why a member stays away, and again whenever the cause changes. */

@@ -113,6 +113,13 @@ it("a replica reports after 5 s the members that it has never reached", () => {
   expect(lines).toEqual([]);
 });
 
+it("a replica that waits for its cluster to be founded says why it can't reach a voter", () => {
+  const lines: (string | null)[] = [];
+  const cluster = new ClusterLog(0, new ReplicaLog((event) => lines.push(logText(event))), whyUnreached);
+  for (let second = 1; second <= 5; second++) cluster.tick([0, 1]);
+  expect(lines).toEqual(["has not reached replica 1 yet: db1:7600 (no answer)"]);
+});
+
 it("a line is routine if every replica writes one like it for the same event", () => {
   const shown: unknown[] = [];
   const log = new ReplicaLog((event) => event.kind === "notice" && !event.isRoutine && shown.push(event.text));

@@ -80,7 +80,7 @@ export class ReplicaObserver {
   #tick(): void {
     // Both happen only with the key-value store, whose status is cheap.
     if (this.#configuration.pbft !== undefined || this.store.needsSize) this.#askStatus();
-    this.#cluster.tick();
+    this.#cluster.tick(this.#configuration.voters);
     this.#alarm.tick();
   }
 }
