@@ -41,7 +41,8 @@ export const logOfIncident = async (cluster: MixedCluster, build: Build): Promis
   const withoutTls = connect(members[0]!.client).on("error", () => undefined);
   await once(withoutTls.end("GET / HTTP/1.1\r\n\r\n").resume(), "close");
 
-  const outputs = [await cluster.stop(2)];
+  await makeLeader(2);
+  const outputs = [await cluster.stop(2, "SIGKILL")];
   await cluster.start(2, build);
   await logged(/connected to replica 2 again/);
   await makeLeader(0);

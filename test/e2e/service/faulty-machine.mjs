@@ -5,7 +5,14 @@ const cycle = () => {
   return list;
 };
 
+const revoked = () => {
+  const { proxy, revoke } = Proxy.revocable({}, {});
+  revoke();
+  return proxy;
+};
+
 const values = {
+  "a revoked proxy": revoked,
   NaN: () => Number.NaN,
   Date: () => new Date(0),
   "an integer key": () => ({ 7: "seat" }),

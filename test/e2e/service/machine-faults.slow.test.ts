@@ -82,6 +82,7 @@ describe.concurrent("a state that can't be saved", () => {
       { ...hashed, slicing: { ...inOneChunk, view: (state) => ({ ...state, text: state.value.toFixed(1) }) } },
       'the machine "faulty" fails in a snapshot: state.value.toFixed is not a function',
     ],
+    ["a revoked proxy", faultyMachine, "has been revoked"],
   ])("%s raises the alarm, also after a restart, until a command repairs it (%#)", async ([value, machine, cause]) => {
     await using cluster = await start(machine);
     await cluster.client.execute(value);

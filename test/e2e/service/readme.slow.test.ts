@@ -100,8 +100,11 @@ describe("the cluster examples of README.md and docs/store/writing-a-service.md"
     called("greet");
     expect(quorate("kv", "get", "greeting")).toMatchObject({ status: 0, stdout: "good morning\n" });
     const status = JSON.parse(quorate("status", "--json").stdout);
-    expect(Object.keys(status)).toEqual(["cluster", "leader", "replicas"]);
-    for (const replica of status.replicas) expect(Object.keys(replica).sort()).toEqual(statusFields);
+    expect(Object.keys(status)).toEqual(["cluster", "leader", "replicas", "weaknesses"]);
+    for (const { unreachable, ...replica } of status.replicas) {
+      expect(Object.keys(replica).sort()).toEqual(statusFields);
+      expect(unreachable).toEqual(replica.id === 0 ? expect.stringContaining("ECONNREFUSED") : undefined);
+    }
     expect(status.replicas[0]).toMatchObject({ endpoint: replicas[0]!.endpoint, pid: null, role: null });
     expect(status.replicas[0].start).toBe("npx quorate serve --config quorate-data/replica-0.json");
     expect(status.replicas[1]).toMatchObject({ pid: replicas[1]!.pid, start: replicas[1]!.start });

@@ -12,10 +12,14 @@ export const reportHash = (s: Host, io: HostIO, settings: Settings): void => {
  * Checks a state without `slicing` directly, so that the alarm doesn't wait for a snapshot to begin or to end. But a
  * custom `hash` suggests that the state is too large to read for every status, so then only a raised alarm is checked.
  */
-const checkWholeState = (s: Host, { machine }: Settings): void => {
+const checkWholeState = (s: Host, settings: Settings): void => {
+  const { machine } = settings;
   if (machine.slicing !== undefined) return;
   if (machine.hash !== undefined && s.savingFault === undefined) return;
-  const fault = wholeStateFault(machine.name, s.data);
+  // Even reading a value may throw, if it is a revoked proxy.
+  const end = attempt(settings, () => wholeStateFault(machine.name, s.data));
+  const fault =
+    end.kind === "value" ? end.value : `the state of the machine "${machine.name}" is unreadable: ${end.why}`;
   if (fault === undefined) delete s.savingFault;
   else s.savingFault = fault;
 };
