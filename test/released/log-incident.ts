@@ -33,7 +33,11 @@ export const logOfIncident = async (cluster: MixedCluster, build: Build): Promis
       return false;
     });
   await kv.put("a", "1");
-  for (const to of [0, 1, 0]) await makeLeader(to);
+  for (const to of [0, 1, 2]) await makeLeader(to);
+  const outputs = [await cluster.stop(2, "SIGKILL")];
+  await cluster.start(2, build);
+  await logged(/connected to replica 2 again/);
+  await makeLeader(0);
   await cluster.json(build, "auth", "enable");
   await using guesser = await cluster.client(build, { user: "alice", password: "wrong" });
   await guesser.get("a").catch(() => undefined);
@@ -41,11 +45,6 @@ export const logOfIncident = async (cluster: MixedCluster, build: Build): Promis
   const withoutTls = connect(members[0]!.client).on("error", () => undefined);
   await once(withoutTls.end("GET / HTTP/1.1\r\n\r\n").resume(), "close");
 
-  await makeLeader(2);
-  const outputs = [await cluster.stop(2, "SIGKILL")];
-  await cluster.start(2, build);
-  await logged(/connected to replica 2 again/);
-  await makeLeader(0);
   for (const id of [1, 2]) outputs.push(await cluster.stop(id, "SIGKILL"));
   await logged(/steps down.*has had no leader.*voters 1, 2/s);
   outputs.push(await cluster.stop(0));

@@ -194,7 +194,9 @@ describe.concurrent("timers that fail", () => {
     await cluster.client.execute("deadline");
     expect(await until(() => cluster.status().stateFault)).toContain('"faulty" fails in passTime: no such user');
     expect(await idleEntries(cluster)).toBeLessThan(3);
-    await cluster.send(25);
+    await cluster.client.execute("NaN");
+    await until(() => /NaN.*no such user/.test(cluster.status().stateFault!));
+    await cluster.send(24);
     await cluster.client.execute("repair");
     const result = await cluster.client.query(null);
     expect(result.failures).toBeGreaterThan(26);
@@ -220,11 +222,18 @@ describe.concurrent("timers that fail", () => {
     expect(cluster.status().stateFault).toEqual(cause && expect.stringContaining(cause));
   });
 
-  it("an async function that throws is logged, and doesn't end the process", async () => {
+  it("an async function that throws is logged, and neither ends the process nor causes entries", async () => {
     const fail = (where: string) => () => Promise.reject(new Error(`in ${where}`)) as never;
-    await using cluster = await start({ ...faultyMachine, apply: fail("apply"), passTime: fail("passTime") });
+    await using cluster = await start({
+      ...faultyMachine,
+      apply: fail("apply"),
+      passTime: fail("passTime"),
+      dueMs: () => 0,
+    });
     await expect(cluster.client.execute("count")).rejects.toMatchObject({ why: "machine failed" });
     await until(() => ["in apply", "in passTime"].every((text) => cluster.lines.join().includes(text)));
+    expect(cluster.status().stateFault).toContain("must not be async");
+    expect(await idleEntries(cluster)).toBeLessThan(3);
   });
 });
 

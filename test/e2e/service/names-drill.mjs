@@ -1,4 +1,4 @@
-// Runs in a network namespace of its own, as its only name server. `names.slow.test.ts` starts it.
+// Runs in a network namespace of its own, as its name servers. `names.slow.test.ts` starts it.
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { createSocket } from "node:dgram";
@@ -12,29 +12,44 @@ import { resolveName } from "../../../src/service/host/names/resolve-name.ts";
 
 const [folder, command, drill] = process.argv.slice(2);
 
-/** Each name has an IPv4 address and maybe a delay, or is dead. Other names don't exist. */
-const zone = new Map();
-const server = createSocket("udp4").bind(53, "127.0.0.1").unref();
-server.on("message", (query, { port, address }) => {
-  const labels = [];
-  let at = 12;
-  for (; query[at] > 0; at += query[at] + 1) labels.push(query.toString("latin1", at + 1, at + 1 + query[at]));
-  const entry = zone.get(labels.join(".").toLowerCase());
-  if (entry === "dead") return;
-  const hasRecord = entry?.ip !== undefined && query.readUInt16BE(at + 1) === 1;
-  const code = entry === undefined ? 3 : entry === "failing" ? 2 : 0;
-  const header = [query[0], query[1], 0x81, 0x80 | code, 0, 1, 0, Number(hasRecord), 0, 0, 0, 0];
-  const record = hasRecord ? [0xc0, 12, 0, 1, 0, 1, 0, 0, 0, 0, 0, 4, ...entry.ip.split(".").map(Number)] : [];
-  const answer = Buffer.from([...header, ...query.subarray(12, at + 5), ...record]);
-  setTimeout(() => server.send(answer, port, address), entry?.delayMs ?? 0).unref();
-});
+const codes = { failing: 2, unknown: 3, refusing: 5 };
 
-await once(server, "listening");
+/** In its zone, a name has an IPv4 address and maybe a delay, or is dead, failing or refusing. Others don't exist. */
+const nameServer = async (ip, otherNames) => {
+  const zone = new Map();
+  const server = createSocket("udp4").bind(53, ip).unref();
+  server.on("message", (query, { port, address }) => {
+    const labels = [];
+    let at = 12;
+    for (; query[at] > 0; at += query[at] + 1) labels.push(query.toString("latin1", at + 1, at + 1 + query[at]));
+    const entry = zone.get(labels.join(".").toLowerCase()) ?? otherNames;
+    if (entry === "dead") return;
+    const hasRecord = entry.ip !== undefined && query.readUInt16BE(at + 1) === 1;
+    const header = [query[0], query[1], 0x81, 0x80 | (codes[entry] ?? 0), 0, 1, 0, Number(hasRecord), 0, 0, 0, 0];
+    const record = hasRecord ? [0xc0, 12, 0, 1, 0, 1, 0, 0, 0, 0, 0, 4, ...entry.ip.split(".").map(Number)] : [];
+    const answer = Buffer.from([...header, ...query.subarray(12, at + 5), ...record]);
+    setTimeout(() => server.send(answer, port, address), entry.delayMs ?? 0).unref();
+  });
+  await once(server, "listening");
+  return zone;
+};
+const zone = await nameServer("127.0.0.1", "unknown");
+const secondZone = await nameServer("127.0.0.2", "failing");
 
 const compareWithSystem = async () => {
   const names = ["one.a.test", "one.b.test", "two.b.test", "three", "x.y", "x.y.a.test", "x.y.z", "x.y.z.a.test"];
   for (const [at, name] of [...names, "listed.a.test", "next.b.test"].entries()) zone.set(name, { ip: `10.0.0.${at}` });
   zone.set("next.a.test", "failing");
+  const ofFirstServer = {
+    failing: "failing",
+    refusing: "refusing",
+    private: "unknown",
+    slow: { ip: "10.2.0.1", delayMs: 1_200 },
+  };
+  for (const [name, entry] of Object.entries(ofFirstServer)) {
+    zone.set(`${name}.a.test`, entry);
+    secondZone.set(`${name}.a.test`, name === "slow" ? "unknown" : { ip: "10.2.0.2" });
+  }
   const asked = [
     "one",
     "ONE",
@@ -50,12 +65,15 @@ const compareWithSystem = async () => {
     "none",
     "127.1",
   ];
-  for (const name of asked) {
+  for (const name of [...asked, ...Object.keys(ofFirstServer)]) {
     const codeOf = ({ code }) => code;
     const system = await lookup(name, { all: true }).then((all) => all.map(({ address }) => address).sort(), codeOf);
     const own = await resolveName(name, new AbortController().signal).then((all) => [...all].sort(), codeOf);
     assert.deepEqual(own, system, name);
   }
+  // The system would wait for the first name server's timeout.
+  zone.set("failing.a.test", "dead");
+  assert.deepEqual(await resolveName("failing", new AbortController().signal), ["10.2.0.2"]);
 };
 
 const fileWith = (name, fields) => {
@@ -97,7 +115,7 @@ const survive = async () => {
   for (const id of [3, 4]) zone.set(`db${id}.a.test`, "dead").set(`db${id}`, "dead");
   for (const id of [0, 1, 3, 4]) replicas[id].kill("SIGKILL");
   await Promise.all([replicas[0].ended, replicas[1].ended]);
-  replicas[1] = serve(1, "127.0.2.1", 2_500);
+  replicas[1] = serve(1, "127.0.2.1", 4_000);
   replicas[0] = serve(0);
   const cluster = fileWith("cluster.json", { members: ids.map((id) => ({ id, client: `db${id}:7700` })) });
   const kv = await connect({ cluster, timeoutMs: 120_000 });
@@ -109,6 +127,10 @@ const survive = async () => {
   const status = run("status", "--strict", "--cluster", cluster);
   assert.deepEqual(await status.ended, [75, null]);
   assert.match(status.output, /Replica 4: db4:7700 \(cannot resolve db4: /);
+
+  for (const id of [0, 1, 2]) zone.get(`db${id}.a.test`).delayMs = 3_500;
+  const late = run("status", "--cluster", cluster);
+  assert.deepEqual(await late.ended, [0, null], late.output);
 
   // Without any DNS, replica 0 finds replica 2 again at its last good address.
   replicas[2].kill("SIGKILL");

@@ -56,6 +56,7 @@ it.for<[Machine, string]>([
   [{ ...holds(), apply: (state) => void Object.assign(state, { expired: new Date(0) }) }, "an instance of Date"],
   [{ ...holds(), slicing }, "NaN is not plain data"],
   [{ ...holds(), slicing: { ...slicing, slice: () => JSON.parse("{") } }, "JSON"],
+  [{ ...holds(), passTime: () => Promise.reject(new Error("late")) }, "must not be async"],
 ])("a fault that raises the alarm on a real replica is a violation (%#)", async ([machine, cause]) => {
   await expect(check(machine)).rejects.toThrow(new RegExp(`violate[\\s\\S]*${cause.replaceAll(" ", "\\s+")}`));
 });

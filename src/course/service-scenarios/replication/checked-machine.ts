@@ -1,6 +1,6 @@
 import { clone } from "../../../model/index.ts";
 import { thrownMessage } from "../../../service/replication/apply/call-machine.ts";
-import { deadlineOf, never } from "../../../service/replication/apply/machine-timers.ts";
+import { checkSynchronous, deadlineOf, never } from "../../../service/replication/apply/machine-timers.ts";
 import { chunkFault, MachineStateError, type StateMachine } from "../../../service/replication/state-machine.ts";
 import { stoppingOnFault, stopsOnFault } from "../../../service/replication/stops-on-fault.ts";
 import { wrappedMachine } from "../../../service/replication/wrapped-machine.ts";
@@ -28,7 +28,7 @@ const checkDeadlines = <State>(machine: Timers<State>, state: State, nowMs: numb
       const dueMs = deadlineOf(machine.dueMs(copy));
       if (dueMs === never) return;
       timeMs = Math.max(timeMs, dueMs);
-      machine.passTime(copy, timeMs);
+      checkSynchronous(machine.passTime(copy, timeMs));
       checkState(machine.name, copy);
     }
   } catch (error) {
@@ -62,7 +62,7 @@ export const checkedMachine = <State, Command, Answer, Query, Result>(
     },
     ...(passTime && {
       passTime(state, timeMs) {
-        machine.passTime!(state, timeMs);
+        checkSynchronous(machine.passTime!(state, timeMs));
         checkState(name, state);
       },
     }),

@@ -67,9 +67,9 @@ const withoutBlame = (lin: AnyProperty): AnyProperty => ({
   end: (state, prospect, report) =>
     lin.end!(state, prospect, {
       ...report,
-      violated() {
+      violated(clause) {
         throw new TooHardError(
-          "the answers may depend on the service time, which the check doesn't know. Pass a `specification` that allows for deadlines, or `pipelined: true` to omit this check",
+          `${clause} But the answers may depend on the service time, which this check doesn't know. For a verdict, pass a \`specification\` that allows for deadlines`,
         );
       },
     }),

@@ -12,6 +12,7 @@ import type { Connector } from "./replica-link.ts";
 import { ServerConnections } from "./server-connections.ts";
 
 const statusMs = 3_000;
+const lookupMsMax = 7_000;
 /** Once one replica has answered a status request, the client waits this long for the others. */
 const othersMs = 1_000;
 /** Interval between two requests for the member list. */
@@ -226,10 +227,15 @@ export class ConnectedCluster {
 
   /** Waits until at least one replica can be reached. */
   async #anyReplica(): Promise<void> {
-    const until = performance.now() + statusMs;
-    while (this.#closed === null && this.connections.open.length < this.members.length && performance.now() < until) {
+    const startMs = performance.now();
+    let sinceMs = startMs;
+    while (this.#closed === null && this.connections.open.length < this.members.length) {
+      const nowMs = performance.now();
+      const isAnyOpen = this.connections.open.length > 0;
+      // The time counts from the end of the lookups, so that slow DNS doesn't hide a healthy cluster.
+      if (!isAnyOpen && nowMs < startMs + lookupMsMax && this.connections.awaitsLookup) sinceMs = nowMs;
       // Running replicas connect at once. So once one replica is connected, wait only briefly for the others.
-      if (this.connections.open.length > 0 && performance.now() > until - statusMs + 300) return;
+      if (nowMs > sinceMs + (isAnyOpen ? 300 : statusMs)) break;
       await new Promise((resolve) => setTimeout(resolve, 5));
     }
     if (this.#closed !== null) throw this.#closed;

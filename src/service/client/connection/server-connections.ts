@@ -1,5 +1,6 @@
 import type { NodeId } from "../../../model/index.ts";
 import type { Address, SessionNews } from "../../host/index.ts";
+import { nameLookups } from "../../host/names/name-lookups.ts";
 import { handshakeFailureText } from "../../host/transport/handshake-failure.ts";
 import { silenceText } from "../../host/transport/open-socket.ts";
 import type { OperatorAnswer } from "../../wire/client-protocol.ts";
@@ -122,6 +123,11 @@ export class ServerConnections {
   /** The current address of each replica. */
   get addresses(): ReadonlyMap<NodeId, Address> {
     return new Map([...this.#servers.values()].map(({ member, address }) => [member, address]));
+  }
+
+  /** Whether the connection to some replica waits for the lookup of its name. */
+  get awaitsLookup(): boolean {
+    return [...this.#servers.values()].some(({ address }) => nameLookups.isAwaited(address.host));
   }
 
   /** Whether a replica is connected. */

@@ -33,3 +33,9 @@ it.each([
 ])("%s with %j asks for %j", (name, changes, names) => {
   expect(planFor(name, { ...files, ...changes })).toMatchObject({ names });
 });
+
+it("a name server has as long as resolv.conf allows", () => {
+  expect(planFor("db", files)).toMatchObject({ timeoutMs: 5_000, attempts: 2 });
+  const resolvConf = "options timeout:15 attempts:9";
+  expect(planFor("db", { ...files, resolvConf })).toMatchObject({ timeoutMs: 15_000, attempts: 5 });
+});

@@ -14,11 +14,21 @@ export interface NameFiles {
   readonly env: Readonly<Record<string, string | undefined>>;
 }
 
+export interface DnsPlan {
+  readonly kind: "dns";
+  /** Asked in turn. */
+  readonly names: readonly string[];
+  /** A name server has `attempts` times `timeoutMs` to answer. */
+  readonly timeoutMs: number;
+  readonly attempts: number;
+  /** Whether the system may know a name that DNS doesn't. */
+  readonly hasOtherSources: boolean;
+}
+
 /** How a name is resolved. */
 export type NamePlan =
   | { readonly kind: "hosts file"; readonly addresses: readonly string[] }
-  /** `names` are asked in turn. If DNS knows none of them, the system may have other sources. */
-  | { readonly kind: "dns"; readonly names: readonly string[]; readonly hasOtherSources: boolean }
+  | DnsPlan
   /** Only the system's resolver can tell. */
   | { readonly kind: "system" };
 
@@ -56,17 +66,18 @@ const searchDomainsOf = ({ resolvConf, hostname, env }: NameFiles): readonly str
   return hostname.includes(".") ? [hostname.slice(hostname.indexOf(".") + 1)] : [];
 };
 
-const ndotsOf = ({ resolvConf, env }: NameFiles): number => {
+const optionOf = (name: string, { resolvConf, env }: NameFiles): number | undefined => {
   const inFile = linesOf(resolvConf).flatMap(([key, ...options]) => (key === "options" ? options : []));
-  const last = [...inFile, ...wordsOf(env["RES_OPTIONS"] ?? "")].findLast((option) => /^ndots:\d+$/.test(option));
-  return last === undefined ? 1 : Number(last.slice("ndots:".length));
+  const pattern = new RegExp(`^${name}:\\d+$`);
+  const last = [...inFile, ...wordsOf(env["RES_OPTIONS"] ?? "")].findLast((option) => pattern.test(option));
+  return last === undefined ? undefined : Number(last.slice(name.length + 1));
 };
 
 /** A name with fewer than `ndots` dots is tried with the search domains first. */
 const namesToAsk = (name: string, files: NameFiles): readonly string[] => {
   if (name.endsWith(".")) return [name.slice(0, -1)];
   const searched = searchDomainsOf(files).map((domain) => `${name}.${domain}`.replace(/\.+$/, ""));
-  const isAskedFirst = name.split(".").length > ndotsOf(files);
+  const isAskedFirst = name.split(".").length > (optionOf("ndots", files) ?? 1);
   return [...new Set(isAskedFirst ? [name, ...searched] : [...searched, name])];
 };
 
@@ -95,5 +106,8 @@ export const planFor = (host: string, files: NameFiles | null): NamePlan => {
   if (addresses.length > 0) return { kind: "hosts file", addresses };
   const hasOtherSources = sources.some((source) => source !== "files" && source !== "dns");
   if (hasOtherSources && isLocal(name, files)) return { kind: "system" };
-  return { kind: "dns", names: namesToAsk(name, files), hasOtherSources };
+  // The defaults and limits are those of glibc.
+  const timeoutMs = 1_000 * Math.min(optionOf("timeout", files) || 5, 30);
+  const attempts = Math.min(optionOf("attempts", files) || 2, 5);
+  return { kind: "dns", names: namesToAsk(name, files), timeoutMs, attempts, hasOtherSources };
 };

@@ -27,18 +27,21 @@ const checkWholeState = (s: Host, settings: Settings): void => {
 /** A path or an error may quote a long text from a client. */
 const causeLengthMax = 500;
 
-const sentences = (cause: string, effect: string): string =>
-  `${cause.length > causeLengthMax ? `${cause.slice(0, causeLengthMax)}…` : cause}. ${effect}`;
+const sentences = (cause: string | null, effect: string): readonly string[] =>
+  cause === null ? [] : [`${cause.length > causeLengthMax ? `${cause.slice(0, causeLengthMax)}…` : cause}. ${effect}`];
 
 const alarmOf = ({ savingFault, passTimeFault, dueMsFault, lastHash }: Host, name: string): string | undefined => {
-  const hashFault = lastHash!.hash.fault;
-  if (savingFault !== undefined)
-    return sentences(savingFault, "Until that is repaired, there are no snapshots or backups, and the log grows");
-  if (passTimeFault !== undefined)
-    return sentences(`the machine "${name}" fails in passTime: ${passTimeFault}`, "Deadlines may pass late or never");
-  if (dueMsFault !== undefined)
-    return sentences(`the machine "${name}" fails in dueMs: ${dueMsFault}`, "Deadlines may pass late");
-  return hashFault === null ? undefined : sentences(hashFault, "The replicas can't compare their states");
+  // A state that can't be saved often can't be hashed either, for the same reason.
+  const hashFault = savingFault === undefined ? lastHash!.hash.fault : null;
+  const failsIn = (member: string, why: string | undefined) =>
+    why === undefined ? null : `the machine "${name}" fails in ${member}: ${why}`;
+  const alarms = [
+    sentences(savingFault ?? null, "Until that is repaired, there are no snapshots or backups, and the log grows"),
+    sentences(failsIn("passTime", passTimeFault), "Deadlines may pass late or never"),
+    sentences(failsIn("dueMs", dueMsFault), "Deadlines may pass late"),
+    sentences(hashFault, "The replicas can't compare their states"),
+  ].flat();
+  return alarms.length === 0 ? undefined : alarms.join(". Also, ");
 };
 
 /** Reports what the status says about the state: its hash, its size, and the alarm, if any. */

@@ -12,7 +12,7 @@ import { remoteAddressOf, remoteError } from "../../host/transport/remote-addres
  * have a dead member whose address this replica has taken over.
  */
 const hangUpText =
-  "it closed the connection during the TLS handshake: it may look for another member at this address, such as a replaced member that is not removed yet, or it may trust another CA";
+  "it closed the connection during the TLS handshake: it may have ended, it may look for another member at this address, such as a replaced member that is not removed yet, or it may trust another CA";
 
 export interface ConnectionGateOptions {
   readonly connectionsMax: number;

@@ -182,7 +182,7 @@ export const declareStatus = (command: Command, finish: Finish): void => {
     )
     .option(
       "--strict",
-      "also exit with 75 unless it is safe to stop a replica: all must be connected, follow the leader closely, and have healthy disks",
+      "also exit with 75 unless all replicas are connected, follow the leader closely, and have healthy disks",
     )
     .addHelpText("after", exitCodes("the states of replicas differ, or the state machine has a fault"))
     .action(async (flags) => finish(await status(flags)));

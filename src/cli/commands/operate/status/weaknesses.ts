@@ -89,7 +89,7 @@ export const weaknessesOf = (look: Look): readonly string[] => {
   ];
 };
 
-/** Why no leader can be elected, if the replicas that respond show it. */
+/** Why no leader answers, if the replicas that respond show it. */
 export const causeOfNoLeader = (reports: readonly ReplicaReport[]): string | null => {
   // A replica that has lost its log may have lost the latest change of members too.
   const [known] = reports.toSorted(
@@ -101,7 +101,9 @@ export const causeOfNoLeader = (reports: readonly ReplicaReport[]): string | nul
   const majority = majorityOf(voters.length);
   if (running.filter(({ repair }) => repair === "log").length >= majority)
     return "A majority of the voters has lost its log, so the replicas can't repair each other. Restore the last snapshot, or run `quorate recover` for an undamaged replica.";
-  return running.length < majority
-    ? `A leader needs ${majority} of ${counted(voters.length, "voter")}: start those that are down.`
-    : null;
+  if (running.length < majority)
+    return `A leader needs ${majority} of ${counted(voters.length, "voter")}: start those that are down.`;
+  const { leader } = known;
+  const isFollowed = leader !== null && reports.every((report) => report.leader === leader && report.member !== leader);
+  return isFollowed ? `The others still follow replica ${leader}, so it may be unreachable only from here.` : null;
 };
