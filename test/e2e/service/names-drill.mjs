@@ -1,4 +1,4 @@
-// Runs in a network namespace of its own, as its name servers. `names.slow.test.ts` starts it.
+// Runs in a network namespace of its own, as its name server. `names.slow.test.ts` starts it.
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { createSocket } from "node:dgram";
@@ -12,68 +12,31 @@ import { resolveName } from "../../../src/service/host/names/resolve-name.ts";
 
 const [folder, command, drill] = process.argv.slice(2);
 
-const codes = { failing: 2, unknown: 3, refusing: 5 };
-
-/** In its zone, a name has an IPv4 address and maybe a delay, or is dead, failing or refusing. Others don't exist. */
-const nameServer = async (ip, otherNames) => {
-  const zone = new Map();
-  const server = createSocket("udp4").bind(53, ip).unref();
-  server.on("message", (query, { port, address }) => {
-    const labels = [];
-    let at = 12;
-    for (; query[at] > 0; at += query[at] + 1) labels.push(query.toString("latin1", at + 1, at + 1 + query[at]));
-    const entry = zone.get(labels.join(".").toLowerCase()) ?? otherNames;
-    if (entry === "dead") return;
-    const hasRecord = entry.ip !== undefined && query.readUInt16BE(at + 1) === 1;
-    const header = [query[0], query[1], 0x81, 0x80 | (codes[entry] ?? 0), 0, 1, 0, Number(hasRecord), 0, 0, 0, 0];
-    const record = hasRecord ? [0xc0, 12, 0, 1, 0, 1, 0, 0, 0, 0, 0, 4, ...entry.ip.split(".").map(Number)] : [];
-    const answer = Buffer.from([...header, ...query.subarray(12, at + 5), ...record]);
-    setTimeout(() => server.send(answer, port, address), entry.delayMs ?? 0).unref();
-  });
-  await once(server, "listening");
-  return zone;
-};
-const zone = await nameServer("127.0.0.1", "unknown");
-const secondZone = await nameServer("127.0.0.2", "failing");
+/** A name has an IPv4 address and maybe a delay, or is dead. Other names don't exist. */
+const zone = new Map();
+const server = createSocket("udp4").bind(53, "127.0.0.1").unref();
+server.on("message", (query, { port, address }) => {
+  const labels = [];
+  let at = 12;
+  for (; query[at] > 0; at += query[at] + 1) labels.push(query.toString("latin1", at + 1, at + 1 + query[at]));
+  const entry = zone.get(labels.join(".").toLowerCase());
+  if (entry === "dead") return;
+  const hasRecord = entry !== undefined && query.readUInt16BE(at + 1) === 1;
+  const header = [query[0], query[1], 0x81, entry === undefined ? 0x83 : 0x80, 0, 1, 0, Number(hasRecord), 0, 0, 0, 0];
+  const record = hasRecord ? [0xc0, 12, 0, 1, 0, 1, 0, 0, 0, 0, 0, 4, ...entry.ip.split(".").map(Number)] : [];
+  const answer = Buffer.from([...header, ...query.subarray(12, at + 5), ...record]);
+  setTimeout(() => server.send(answer, port, address), entry?.delayMs ?? 0).unref();
+});
+await once(server, "listening");
 
 const compareWithSystem = async () => {
-  const names = ["one.a.test", "one.b.test", "two.b.test", "three", "x.y", "x.y.a.test", "x.y.z", "x.y.z.a.test"];
-  for (const [at, name] of [...names, "listed.a.test", "next.b.test"].entries()) zone.set(name, { ip: `10.0.0.${at}` });
-  zone.set("next.a.test", "failing");
-  const ofFirstServer = {
-    failing: "failing",
-    refusing: "refusing",
-    private: "unknown",
-    slow: { ip: "10.2.0.1", delayMs: 1_200 },
-  };
-  for (const [name, entry] of Object.entries(ofFirstServer)) {
-    zone.set(`${name}.a.test`, entry);
-    secondZone.set(`${name}.a.test`, name === "slow" ? "unknown" : { ip: "10.2.0.2" });
+  const names = ["one.a.test", "one.b.test", "two.b.test", "three", "x.y", "x.y.a.test", "listed.a.test"];
+  for (const [at, name] of names.entries()) zone.set(name, { ip: `10.0.0.${at}` });
+  const failed = () => "failed";
+  for (const name of ["ONE", "two", "three", "x.y", "x.y.", "listed", "Alias", "none", "127.1", "--help", "$(id)"]) {
+    const system = await lookup(name, { all: true }).then((all) => all.map(({ address }) => address), failed);
+    assert.deepEqual(await resolveName(name, new AbortController().signal).catch(failed), system, name);
   }
-  const asked = [
-    "one",
-    "ONE",
-    "two",
-    "three",
-    "x.y",
-    "x.y.",
-    "x.y.z",
-    "next",
-    "listed",
-    "Alias",
-    "hidden",
-    "none",
-    "127.1",
-  ];
-  for (const name of [...asked, ...Object.keys(ofFirstServer)]) {
-    const codeOf = ({ code }) => code;
-    const system = await lookup(name, { all: true }).then((all) => all.map(({ address }) => address).sort(), codeOf);
-    const own = await resolveName(name, new AbortController().signal).then((all) => [...all].sort(), codeOf);
-    assert.deepEqual(own, system, name);
-  }
-  // The system would wait for the first name server's timeout.
-  zone.set("failing.a.test", "dead");
-  assert.deepEqual(await resolveName("failing", new AbortController().signal), ["10.2.0.2"]);
 };
 
 const fileWith = (name, fields) => {

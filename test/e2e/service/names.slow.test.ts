@@ -8,8 +8,7 @@ import { scratchFolder } from "../cli/command.ts";
 
 /** The system's resolver waits 150 s for a dead name, which is longer than any wait of the drill. */
 const files = {
-  "resolv.conf":
-    "nameserver 127.0.0.1\nnameserver 127.0.0.2\nsearch a.test b.test\noptions ndots:2 timeout:30 attempts:5\n",
+  "resolv.conf": "nameserver 127.0.0.1\nsearch a.test b.test\noptions ndots:2 timeout:30 attempts:5\n",
   "nsswitch.conf": "hosts: files dns\n",
   hosts: "127.0.0.1 localhost\n10.1.0.1\tlisted ALIAS # hidden\n",
 };

@@ -125,9 +125,9 @@ export class ServerConnections {
     return new Map([...this.#servers.values()].map(({ member, address }) => [member, address]));
   }
 
-  /** Whether the connection to some replica waits for the lookup of its name. */
+  /** Whether the connection to some replica waits for the first lookup of its name. */
   get awaitsLookup(): boolean {
-    return [...this.#servers.values()].some(({ address }) => nameLookups.isAwaited(address.host));
+    return [...this.#servers.values()].some(({ address }) => nameLookups.isNew(address.host));
   }
 
   /** Whether a replica is connected. */

@@ -15,6 +15,7 @@ const lookups = () => {
     (host, signal) => new Promise((resolve, reject) => asked.push({ host, signal, resolve, reject })),
   );
   const lookUp = (end: (asked: Asked) => void) => {
+    vi.advanceTimersByTime(3_000);
     const result = names.addressesOf("db", signal);
     end(asked.at(-1)!);
     return result;
@@ -32,7 +33,7 @@ it("a name has one lookup at a time, which delays no other name", async () => {
   expect([names.isAwaited("dead0"), names.isAwaited("db")]).toEqual([true, false]);
 });
 
-it("the last good address serves while a lookup is slow or fails, until the name has another or none", async () => {
+it("the last good address serves while a lookup is slow or fails, until the name has another", async () => {
   const { asked, lookUp } = lookups();
   await lookUp(({ resolve }) => resolve(["10.0.0.1"]));
   expect(await lookUp(({ reject }) => reject(failure("EAI_AGAIN")))).toEqual(["10.0.0.1"]);
@@ -40,8 +41,17 @@ it("the last good address serves while a lookup is slow or fails, until the name
   asked.at(-1)!.resolve(["10.0.0.2"]);
   await vi.runAllTimersAsync();
   expect(await lookUp(() => vi.advanceTimersByTime(100))).toEqual(["10.0.0.2"]);
+});
+
+it("retried connections reuse an error for a second, and addresses for three", async () => {
+  const { names, asked, lookUp } = lookups();
   await expect(lookUp(({ reject }) => reject(failure("ENOTFOUND")))).rejects.toThrow("ENOTFOUND");
-  await expect(lookUp(({ reject }) => reject(failure("EAI_AGAIN")))).rejects.toThrow("EAI_AGAIN");
+  vi.advanceTimersByTime(999);
+  await expect(names.addressesOf("db", signal)).rejects.toThrow("ENOTFOUND");
+  await lookUp(({ resolve }) => resolve(["10.0.0.1"]));
+  vi.advanceTimersByTime(2_999);
+  expect(await names.addressesOf("db", signal)).toEqual(["10.0.0.1"]);
+  expect(asked).toHaveLength(2);
 });
 
 it("a lookup is cancelled once all its owners have stopped, and a later owner gets a new one", () => {

@@ -12,15 +12,29 @@ interface Lookup {
   readonly owners: Map<AbortSignal, () => void>;
 }
 
+/** The last good addresses of a name, or the error if it has never had any. */
+type Known = { readonly reusedUntilMs: number } & (
+  | { readonly kind: "addresses"; readonly addresses: Addresses }
+  | { readonly kind: "error"; readonly error: unknown }
+);
+
+/** A lookup starts a process, so retried connections reuse its result for a while. */
+const addressesReusedMs = 3_000;
+const errorReusedMs = 1_000;
 /** A lookup has this long to replace the last good addresses. It continues afterwards, for the next connection. */
 const freshMsMax = 100;
 const namesMax = 1_024;
+
+const addressesIn = (known: Known): Addresses => {
+  if (known.kind === "error") throw known.error;
+  return known.addresses;
+};
 
 /** Runs one lookup of each name at a time, and remembers the last good addresses. */
 export class NameLookups {
   readonly #resolve: typeof resolveName;
   readonly #pending = new Map<string, Lookup>();
-  readonly #lastGood = new Map<string, Addresses>();
+  readonly #known = new Map<string, Known>();
 
   constructor(resolve: typeof resolveName) {
     this.#resolve = resolve;
@@ -28,15 +42,21 @@ export class NameLookups {
 
   /** Whether connections to a name wait for its lookup. */
   isAwaited(host: string): boolean {
-    return this.#pending.has(host) && !this.#lastGood.has(host);
+    return this.#pending.has(host) && this.#known.get(host)?.kind !== "addresses";
+  }
+
+  /** Whether the first lookup of a name is pending. */
+  isNew(host: string): boolean {
+    return this.#pending.has(host) && !this.#known.has(host);
   }
 
   /** A lookup outlasts an attempt to connect, so that a slow name works too. It ends when all its owners have stopped. */
   async addressesOf(host: string, owner: AbortSignal): Promise<Addresses> {
+    const known = this.#known.get(host);
+    if (known !== undefined && performance.now() < known.reusedUntilMs) return addressesIn(known);
     const lookup = this.#pending.get(host) ?? this.#start(host);
     this.#addOwner(host, lookup, owner);
-    const lastGood = this.#lastGood.get(host);
-    return lastGood === undefined ? lookup.result : within(lookup.result, freshMsMax, lastGood);
+    return known?.kind === "addresses" ? within(lookup.result, freshMsMax, known.addresses) : lookup.result;
   }
 
   /** For the option `lookup` of `net.connect`. */
@@ -63,17 +83,28 @@ export class NameLookups {
   async #lookUp(host: string, signal: AbortSignal): Promise<Addresses> {
     try {
       const addresses = await this.#resolve(host, signal);
-      this.#lastGood.delete(host);
-      this.#lastGood.set(host, addresses);
-      if (this.#lastGood.size > namesMax) this.#lastGood.delete(this.#lastGood.keys().next().value!);
-      return addresses;
+      return this.#remember(host, {
+        kind: "addresses",
+        addresses,
+        reusedUntilMs: performance.now() + addressesReusedMs,
+      });
     } catch (error) {
-      // The address of a name that no longer exists may belong to another machine.
-      if ((error as NodeJS.ErrnoException).code === "ENOTFOUND" && !signal.aborted) this.#lastGood.delete(host);
-      const lastGood = this.#lastGood.get(host);
-      if (lastGood === undefined) throw error;
-      return lastGood;
+      if (signal.aborted) throw error;
+      // getent doesn't tell an unknown name from a failure of DNS, so the last good addresses stay in both cases.
+      const last = this.#known.get(host);
+      const reusedUntilMs = performance.now() + errorReusedMs;
+      return this.#remember(
+        host,
+        last?.kind === "addresses" ? { ...last, reusedUntilMs } : { kind: "error", error, reusedUntilMs },
+      );
     }
+  }
+
+  #remember(host: string, known: Known): Addresses {
+    this.#known.delete(host);
+    this.#known.set(host, known);
+    if (this.#known.size > namesMax) this.#known.delete(this.#known.keys().next().value!);
+    return addressesIn(known);
   }
 
   #addOwner(host: string, lookup: Lookup, owner: AbortSignal): void {

@@ -1,40 +1,60 @@
 /*
- * Node resolves names with getaddrinfo, on two threads of its pool, and can't cancel a lookup. So two names without an
- * answer would delay every other name of the process, and its exit. Wherever the result is the same, we read the hosts
- * file and ask DNS ourselves.
+ * Node calls getaddrinfo on two threads of its pool, and can't cancel a call. So two names without an answer would delay
+ * every other name of the process, and its exit. The program getent makes the same call in a process that we can end.
  */
 import { promises as dns } from "node:dns";
-import { askDns, isUnknownName } from "./ask-dns.ts";
-import { planFor, readNameFiles } from "./name-settings.ts";
+import { existsSync } from "node:fs";
+import { isIP } from "node:net";
 
-/** If DNS takes longer to fail, the system's resolver would wait for it too, and hold a thread meanwhile. */
-const promptFailureMsMax = 500;
+type Addresses = readonly string[];
 
-/** Has the codes of getaddrinfo. As for a failed connection, `syscall` shows that no peer has refused anything. */
-const lookupError = (host: string, code: string): Error => {
-  const isUnknown = isUnknownName(code);
-  const why = isUnknown ? "no such host" : code === "ETIMEOUT" ? "DNS does not answer" : `DNS fails with ${code}`;
-  const fields = { code: isUnknown ? "ENOTFOUND" : "EAI_AGAIN", syscall: "getaddrinfo", hostname: host };
+const getent = "/usr/bin/getent";
+const getentMsMax = 60_000;
+/** The exit code of getent for a name without an address, whatever the reason. */
+const notFound = 2;
+/** The shortest timeout that resolv.conf can set. */
+const dnsTimeoutMsMin = 1_000;
+
+/** Has the fields of Node's error. As for a failed connection, `syscall` shows that no peer has refused anything. */
+const lookupError = (host: string, elapsedMs: number): Error => {
+  const isPrompt = elapsedMs < dnsTimeoutMsMin;
+  const why = isPrompt
+    ? "no such host, or DNS is down"
+    : `no address from DNS after ${Math.round(elapsedMs / 1_000)} s`;
+  const fields = { code: isPrompt ? "ENOTFOUND" : "EAI_AGAIN", syscall: "getaddrinfo", hostname: host };
   return Object.assign(new Error(`cannot resolve ${host}: ${why}`), fields);
 };
 
-const askSystem = async (host: string): Promise<readonly string[]> => {
-  try {
-    return (await dns.lookup(host, { all: true })).map(({ address }) => address);
-  } catch (error) {
-    throw lookupError(host, (error as NodeJS.ErrnoException).code ?? "EINVAL");
-  }
+const askNode = (host: string): Promise<Addresses> =>
+  dns.lookup(host, { all: true }).then(
+    (found) => found.map(({ address }) => address),
+    () => [],
+  );
+
+/** Each line starts with an address, and each address has several lines. */
+const addressesIn = (output: string): Addresses =>
+  [...new Set(output.match(/^\S+/gm))].filter((address) => isIP(address) !== 0);
+
+/** Rejects if getent can't be used. */
+const askGetent = async (host: string, signal: AbortSignal): Promise<Addresses> => {
+  const { execFile } = await import("node:child_process");
+  return new Promise((resolve, reject) => {
+    execFile(getent, ["ahosts", host], { signal, timeout: getentMsMax }, (error, output) => {
+      if (error === null) resolve(addressesIn(output));
+      else if (error.code === notFound || error.signal || signal.aborted) resolve([]);
+      else reject(error);
+    });
+  });
 };
 
-/** The addresses of a host name. Rejects with the code ENOTFOUND if the name doesn't exist, else with EAI_AGAIN. */
-export const resolveName = async (host: string, signal: AbortSignal): Promise<readonly string[]> => {
-  const plan = planFor(host, readNameFiles());
-  if (plan.kind === "hosts file") return plan.addresses;
-  if (plan.kind === "system") return askSystem(host);
+/** `localhost` needs no DNS, and getent would take a name that starts with a dash for an option. */
+const isForGetent = (host: string): boolean =>
+  process.platform === "linux" && host !== "localhost" && !host.startsWith("-") && existsSync(getent);
+
+/** The addresses of a host name, as the system resolves it. Rejects if there are none. */
+export const resolveName = async (host: string, signal: AbortSignal): Promise<Addresses> => {
   const startMs = performance.now();
-  const { addresses, code } = await askDns(host, plan, signal);
-  if (code === undefined) return addresses;
-  const isPrompt = performance.now() - startMs < promptFailureMsMax;
-  if (plan.hasOtherSources && isPrompt && !signal.aborted) return askSystem(host);
-  throw lookupError(host, code);
+  const addresses = await (isForGetent(host) ? askGetent(host, signal).catch(() => askNode(host)) : askNode(host));
+  if (addresses.length === 0) throw lookupError(host, performance.now() - startMs);
+  return addresses;
 };
