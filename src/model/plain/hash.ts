@@ -112,8 +112,16 @@ const hashBytes = (hash: number, value: Uint8Array): number => {
   return hashWord(mixed, word);
 };
 
+/** A longer array with holes is rejected: after `counts[1e9] = 1`, hashing them would take a minute. */
+const SPARSE_LENGTH_MAX = 1 << 20;
+
+const rejectHoles = (value: readonly unknown[]): void => {
+  for (let index = 0; index < value.length; index++) if (!(index in value)) throw unlocatedError;
+};
+
 const hashArray = (hash: number, value: readonly unknown[]): number => {
   const { length } = value;
+  if (length > SPARSE_LENGTH_MAX) rejectHoles(value);
   let mixed = hashWord(hash ^ ARRAY, length);
   for (let index = 0; index < length; index++) mixed = hashPart(mixed, value[index]);
   return mixed;
@@ -176,7 +184,7 @@ const hashPart = (hash: number, value: unknown): number => {
  * every platform and in every process. The result is a signed 32-bit integer, and can be passed as the next `hash`. The
  * hash is fast, not cryptographic. Like `clone`, it leaves the finer rules of plain data to `encode`.
  *
- * @throws PlainDataError for functions, symbols, class instances and cycles.
+ * @throws PlainDataError for functions, symbols, class instances, cycles, and long arrays with holes.
  */
 export const hashPlain = (hash: number, value: unknown): number => {
   if (typeof value === "number") return hashNumber(hash, value);

@@ -29,7 +29,7 @@ export const propertyPath = (path: string, key: string): string => {
 export const keyRefusal = (key: string): string | undefined => {
   const first = key.charCodeAt(0);
   if (first <= 0x39 && first >= 0x30 && CANONICAL_INTEGER.test(key)) {
-    return "an integer-like key loses its place in the order of keys; use a Map or an array";
+    return "an integer-like key loses its place in the order of keys; use a Map";
   }
   return key === "__proto__" ? "the key __proto__ would change the prototype; use a Map or another name" : undefined;
 };
@@ -91,7 +91,8 @@ const extraRefusal = (value: object, path: string, known: number): string | unde
 const arrayRefusal = (value: readonly unknown[], path: string, depth: number): string | undefined => {
   for (let index = 0; index < value.length; index++) {
     const below = `${path}[${index}]`;
-    if (!(index in value)) return `${below}: a hole in an array is not plain data; fill it with undefined or null`;
+    if (!(index in value))
+      return `${below}: a hole in an array is not plain data; fill it with undefined or null, or use a Map`;
     const found = refusalOf(value[index], below, depth);
     if (found !== undefined) return found;
   }

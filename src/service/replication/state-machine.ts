@@ -272,11 +272,24 @@ export class MachineStateError extends Error {
   readonly code: "MACHINE_STATE" = "MACHINE_STATE";
 }
 
+/**
+ * Checks the result of a member of a state machine. An async function would work between log entries, and its errors
+ * would end the process as unhandled rejections. @throws MachineStateError.
+ */
+export const synchronous = <T>(member: string, result: T): T => {
+  if (typeof (result as PromiseLike<unknown> | undefined)?.then !== "function") return result;
+  (result as PromiseLike<unknown>).then(undefined, () => undefined);
+  throw new MachineStateError(`${member} returns a promise, but must not be async`);
+};
+
 const notPlainText = (machine: string, why: string): string =>
   `the state of the machine "${machine}" is not plain data: ${why}`;
 
-/** The levels that a log record or a message wraps around a chunk. They count towards the limit on nesting. */
-const envelopeDepth = 6;
+/** The levels that a log record or a message wraps around a chunk or an answer. They count towards the limit. */
+const envelopeDepth = 7;
+
+/** Why an answer can't be sent or saved, or undefined. */
+export const answerFault = (answer: unknown): string | undefined => refusalOf(answer, "answer", envelopeDepth);
 
 /** Why a chunk of a snapshot can't be saved, or undefined. */
 export const chunkFault = (machine: string, chunk: unknown, path = "chunk"): string | undefined => {
@@ -333,9 +346,10 @@ export const slicingOf = <State>({
   readonly slicing?: Slicing<State>;
 }): Slicing<State> => slicing ?? singleChunkSlicing(name);
 
-/** A custom hash is sent to peers and operators, so it must be plain data. */
+/** A custom hash is sent to peers and operators, who compare it with `===`. */
 const checkedHash = (machine: string, hash: number): number => {
-  const why = refusalOf(hash, "hash");
+  const isComparable = ["number", "bigint", "string"].includes(typeof hash);
+  const why = isComparable ? refusalOf(hash, "hash") : `hash must return a number, but returns the type ${typeof hash}`;
   if (why !== undefined) throw new MachineStateError(`the machine "${machine}" cannot hash its state: ${why}`);
   return hash;
 };
@@ -345,7 +359,7 @@ export const hashOf = <State>(
   machine: { readonly name: string; hash?(state: State): number },
   state: State,
 ): number => {
-  if (machine.hash !== undefined) return checkedHash(machine.name, machine.hash(state));
+  if (machine.hash !== undefined) return checkedHash(machine.name, synchronous("hash", machine.hash(state)));
   try {
     return hashPlain53(state);
   } catch (error) {
@@ -378,7 +392,7 @@ export const hashOrFault = <State>(
 /** The size of a state. Null if the state machine has no `size`, or if that fails. */
 export const sizeOrNull = <State>(machine: { size?(state: State): StateSize }, state: State): StateSize | null => {
   try {
-    const size = machine.size?.(state) ?? null;
+    const size = synchronous("size", machine.size?.(state) ?? null);
     return refusalOf(size, "size") === undefined ? size : null;
   } catch {
     // A status request must not crash a replica.

@@ -1,5 +1,5 @@
 /*
- * The only file that starts programs. It hides two traps of Node's `spawn`: some failures are thrown and others are
+ * Starts programs on every system. It hides two traps of Node's `spawn`: some failures are thrown and others are
  * events, and on Windows a batch file starts only through cmd.exe.
  */
 import { type ChildProcess, type SpawnOptions, spawn, spawnSync } from "node:child_process";

@@ -18,7 +18,8 @@ const values = {
   "an integer key": () => ({ 7: "seat" }),
   "a cycle": cycle,
   "a list of 98": () => listOf(98),
-  "a list of 93": () => listOf(93),
+  "a list of 92": () => listOf(92),
+  "a sparse array": () => Object.assign([], { 4000000000: 1 }),
   repair: () => 0,
 };
 

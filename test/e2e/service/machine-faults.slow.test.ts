@@ -82,6 +82,7 @@ describe.concurrent("a state that can't be saved", () => {
       { ...hashed, slicing: { ...inOneChunk, view: (state) => ({ ...state, text: state.value.toFixed(1) }) } },
       'the machine "faulty" fails in a snapshot: state.value.toFixed is not a function',
     ],
+    ["a sparse array", faultyMachine, "state.value[0]: a hole"],
     ["a revoked proxy", faultyMachine, "has been revoked"],
   ])("%s raises the alarm, also after a restart, until a command repairs it (%#)", async ([value, machine, cause]) => {
     await using cluster = await start(machine);
@@ -112,7 +113,7 @@ describe.concurrent("a state that can't be saved", () => {
   it("a follower that lags catches up from the last snapshot and the uncut log", async () => {
     await using cluster = await start(faultyMachine, { replicas: 3 });
     // The deepest state that raises no alarm must fit into the log's records and the messages.
-    await cluster.client.execute("a list of 93");
+    await cluster.client.execute("a list of 92");
     const lagging = [0, 1, 2].find((id) => cluster.status(id).role !== "leader")!;
     await cluster.local.stopOne(lagging);
     await cluster.send(30);
@@ -147,12 +148,29 @@ describe.concurrent("a state that can't be saved", () => {
   it.for<[(state: State) => number, string]>([
     [({ value }) => value, "hash: NaN is not plain data"],
     [({ value }) => Number(BigInt(value)), "cannot hash its state: The number NaN cannot be converted"],
+    [() => Promise.reject(new Error("late")) as never, "hash returns a promise"],
+    [() => new Uint8Array(1) as never, "hash must return a number"],
   ])("a custom hash that fails raises the alarm, and the status has no hash (%#)", async ([hash, cause]) => {
     const slicing = { ...inOneChunk, view: (state: State) => ({ ...state, value: 0 }) };
     await using cluster = await start({ ...faultyMachine, hash, slicing });
     await cluster.client.execute("NaN");
     await cluster.send(20);
     expect(cluster.status()).toMatchObject({ stateHash: null, stateFault: expect.stringContaining(cause) });
+  });
+
+  it.for(["view", "slice"])("an async %s raises the alarm, and an async size is left out", async (member) => {
+    const fail = () => Promise.reject(new Error("late")) as never;
+    await using cluster = await start({ ...faultyMachine, slicing: { ...inOneChunk, [member]: fail }, size: fail });
+    await cluster.send(12);
+    expect(await until(() => cluster.status().stateFault)).toContain(`slicing.${member} returns a promise`);
+  });
+
+  it("an answer fails if it is nested too deeply for a message or a snapshot", async () => {
+    const apply = (_state: State, depth: string) =>
+      Array.from({ length: Number(depth) }).reduce((next) => ({ next }), null) as number;
+    await using cluster = await start({ ...faultyMachine, apply }, { replicas: 3 });
+    await expect(cluster.client.execute("94")).rejects.toMatchObject({ why: "machine failed" });
+    await until(async () => (await cluster.client.execute("93")) && cluster.status().snapshot > 0);
   });
 
   it("a query in parts fails if the state has no view", async () => {

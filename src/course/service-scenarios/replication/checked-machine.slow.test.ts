@@ -45,6 +45,9 @@ const slicing: Slicing<State> = {
 
 it("a correct state machine with deadlines passes", () => check(holds()));
 
+it("dueMs may return nothing while nothing is due", () =>
+  check({ ...holds(), dueMs: ({ holds }) => [...holds.values()][0]! }));
+
 it.for<[Machine, string]>([
   [
     onExpiry((state) => state.users!.get(1)),
@@ -57,6 +60,9 @@ it.for<[Machine, string]>([
   [{ ...holds(), slicing }, "NaN is not plain data"],
   [{ ...holds(), slicing: { ...slicing, slice: () => JSON.parse("{") } }, "JSON"],
   [{ ...holds(), passTime: () => Promise.reject(new Error("late")) }, "must not be async"],
+  [{ ...holds(), dueMs: () => undefined as never }, "dueMs returns nothing"],
+  [{ ...onExpiry((state) => state.users!.get(1)), dueMs: () => Math.min() }, "reading 'get'"],
+  [{ ...onExpiry((state) => state.users!.get(1)), dueMs: (state) => holds().dueMs!(state) - 1 }, "reading 'get'"],
 ])("a fault that raises the alarm on a real replica is a violation (%#)", async ([machine, cause]) => {
   await expect(check(machine)).rejects.toThrow(new RegExp(`violate[\\s\\S]*${cause.replaceAll(" ", "\\s+")}`));
 });

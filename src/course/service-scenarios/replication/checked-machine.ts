@@ -1,7 +1,12 @@
-import { clone } from "../../../model/index.ts";
+import { clone, equal } from "../../../model/index.ts";
 import { thrownMessage } from "../../../service/replication/apply/call-machine.ts";
-import { checkSynchronous, deadlineOf, never } from "../../../service/replication/apply/machine-timers.ts";
-import { chunkFault, MachineStateError, type StateMachine } from "../../../service/replication/state-machine.ts";
+import { deadlineOf, never } from "../../../service/replication/apply/machine-timers.ts";
+import {
+  chunkFault,
+  MachineStateError,
+  type StateMachine,
+  synchronous,
+} from "../../../service/replication/state-machine.ts";
 import { stoppingOnFault, stopsOnFault } from "../../../service/replication/stops-on-fault.ts";
 import { wrappedMachine } from "../../../service/replication/wrapped-machine.ts";
 
@@ -12,25 +17,44 @@ const checkState = (name: string, state: unknown): void => {
   if (fault !== undefined) throw new MachineStateError(fault);
 };
 
-/** The number of deadlines that are tried after each command. */
+/** After each command, this many deadlines are tried, and then a leap. */
 const deadlinesAheadMax = 4;
+/** The leap passes deadlines that `dueMs` doesn't name, that follow a periodic one, or that end only after their time. */
+const leapMs = 3_600_000;
+
+/** Finds a forgotten `return` in `dueMs`. A state that merely records the time changes at once, and needs no deadline. */
+const checkNothingDue = (state: unknown, nowMs: number, passUntil: (timeMs: number) => void): void => {
+  const before = clone(state);
+  passUntil(nowMs + 1);
+  const recordsTime = !equal(before, state);
+  passUntil(nowMs + leapMs);
+  if (recordsTime || equal(before, state)) return;
+  throw new Error(
+    "dueMs returns nothing, but passTime has work to do. Return the deadline, or Infinity if it can wait",
+  );
+};
 
 /**
- * Lets the next deadlines pass on a copy of the state, as they would if no further command came. A run lasts a second or
- * two, so most deadlines would otherwise never pass.
+ * Lets time pass on a copy of the state, as it would if no further command came. A run lasts a second or two, so most
+ * deadlines would otherwise never pass.
  */
 const checkDeadlines = <State>(machine: Timers<State>, state: State, nowMs: number): void => {
-  if (machine.passTime === undefined || machine.dueMs === undefined) return;
+  if (machine.passTime === undefined) return;
   const copy = clone(state);
   let timeMs = nowMs;
+  const passUntil = (untilMs: number): void => {
+    timeMs = Math.max(timeMs, untilMs);
+    synchronous("passTime", machine.passTime!(copy, timeMs));
+    checkState(machine.name, copy);
+  };
   try {
     for (let count = 0; count < deadlinesAheadMax; count++) {
-      const dueMs = deadlineOf(machine.dueMs(copy));
-      if (dueMs === never) return;
-      timeMs = Math.max(timeMs, dueMs);
-      checkSynchronous(machine.passTime(copy, timeMs));
-      checkState(machine.name, copy);
+      const dueMs = deadlineOf(machine.dueMs?.(copy));
+      if (dueMs === never) break;
+      passUntil(dueMs);
     }
+    if (machine.dueMs !== undefined && machine.dueMs(copy) === undefined) checkNothingDue(copy, timeMs, passUntil);
+    else passUntil(timeMs + leapMs);
   } catch (error) {
     throw new MachineStateError(
       `without further commands, the timers of the machine "${machine.name}" fail at service time ${timeMs} ms: ` +
@@ -62,7 +86,7 @@ export const checkedMachine = <State, Command, Answer, Query, Result>(
     },
     ...(passTime && {
       passTime(state, timeMs) {
-        checkSynchronous(machine.passTime!(state, timeMs));
+        synchronous("passTime", machine.passTime!(state, timeMs));
         checkState(name, state);
       },
     }),

@@ -1,7 +1,7 @@
 import type { Principal } from "../access-control.ts";
 import { pinOf } from "../files/file-table.ts";
 import { plainBytes } from "../plain-bytes.ts";
-import type { Part } from "../state-machine.ts";
+import { type Part, synchronous } from "../state-machine.ts";
 import { attempt, callMachine, machineFailed } from "./call-machine.ts";
 import { dropHeld, hold, noHeldQueries, wake, wakeConcerned } from "./held-queries.ts";
 import type { Answered, Answering, Host, HostIO, Settings } from "./host-options.ts";
@@ -42,7 +42,7 @@ const answer = (
   meter.spent += queryWork + work;
   if (isAnswerTooLarge(result, work)) return { kind: "too large" };
   if (next !== null) {
-    const fixed = attempt(settings, () => (cursor === null ? slicing.view(view) : view));
+    const fixed = attempt(settings, () => (cursor === null ? synchronous("slicing.view", slicing.view(view)) : view));
     if (fixed.kind === "fault") return machineFailed;
     const pinned = s.table && { pin: pin ?? pinOf(s.table) };
     s.answering.set(id, { index, view: fixed.value, query, cursor: next, ...pinned });

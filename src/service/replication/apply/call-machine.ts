@@ -1,7 +1,7 @@
-import { clone, refusalOf } from "../../../model/index.ts";
+import { clone } from "../../../model/index.ts";
 import { isError } from "../../../model/plain/realm.ts";
 import type { Remembered } from "../sessions/client-sessions.ts";
-import { MachineStateError } from "../state-machine.ts";
+import { answerFault, MachineStateError } from "../state-machine.ts";
 import type { HostIO, Settings } from "./host-options.ts";
 
 /**
@@ -37,7 +37,7 @@ export const callMachine = <T>(
   let why: string | undefined;
   try {
     const answer = run();
-    why = answersArePlain === true ? undefined : refusalOf(answer, "answer");
+    why = answersArePlain === true ? undefined : answerFault(answer);
     // Copy the answer, since it may refer to parts of the state that later commands change.
     if (why === undefined) return { kind: "answer", answer: answersArePlain === true ? answer : clone(answer) };
   } catch (error) {

@@ -1,4 +1,4 @@
-import { MachineStateError } from "../state-machine.ts";
+import { MachineStateError, synchronous } from "../state-machine.ts";
 import { attempt } from "./call-machine.ts";
 import type { Host, HostIO, Settings } from "./host-options.ts";
 
@@ -13,18 +13,11 @@ export const deadlineOf = (dueMs: unknown): number => {
   throw new MachineStateError(`dueMs must return a service time, or Infinity if nothing is due, but not ${found}`);
 };
 
-/** Checks the result of `passTime`. An async function would hide its errors, and change the state between entries. */
-export const checkSynchronous = (result: unknown): void => {
-  if (typeof (result as PromiseLike<unknown> | undefined)?.then !== "function") return;
-  (result as PromiseLike<unknown>).then(undefined, () => undefined);
-  throw new MachineStateError("passTime returns a promise, but must not be async");
-};
-
 /** Calls `passTime`. If that throws, its changes stay and the entry is applied, at every replica and in every replay. */
 export const passTime = (s: Host, settings: Settings): void => {
   const { machine } = settings;
   if (machine.passTime === undefined) return;
-  const end = attempt(settings, () => checkSynchronous(machine.passTime!(s.data, s.timeMs)));
+  const end = attempt(settings, () => synchronous("passTime", machine.passTime!(s.data, s.timeMs)));
   if (end.kind === "fault") s.passTimeFault = end.why;
   else if (s.passTimeFault !== undefined) delete s.passTimeFault;
 };

@@ -4,7 +4,7 @@ import type { MemberAddress } from "../entry.ts";
 import type { FileTable, Pin } from "../files/file-table.ts";
 import { plainBytes } from "../plain-bytes.ts";
 import { type ClientSession, type ClientSessions, copySessions } from "../sessions/client-sessions.ts";
-import type { Slicing } from "../state-machine.ts";
+import { type Slicing, synchronous } from "../state-machine.ts";
 import type { Timeline } from "../timeline.ts";
 
 /** The replicated state of a service. `data` is the state of the state machine. */
@@ -85,7 +85,7 @@ export const takeSnapshot = <State>(
   slicing: Slicing<State>,
 ): OutgoingSnapshot<State> => ({
   index,
-  data: slicing.view(data),
+  data: synchronous("slicing.view", slicing.view(data)),
   sessions: copySessions(sessions),
   addresses: new Map(addresses),
   timeMs,
@@ -138,7 +138,7 @@ export const nextChunk = <State>(
       isLast: false,
     };
   if (sessions.size > 0) return { chunk: { kind: "sessions", sessions: takeSessionChunk(sessions) }, isLast: false };
-  const { chunk, next } = slicing.slice(taking.data, taking.cursor);
+  const { chunk, next } = synchronous("slicing.slice", slicing.slice(taking.data, taking.cursor));
   taking.cursor = next;
   return { chunk: { kind: "machine", chunk }, isLast: next === null };
 };

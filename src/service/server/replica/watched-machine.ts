@@ -1,6 +1,6 @@
-import { PlainDataError, refusalOf } from "../../../model/index.ts";
+import { PlainDataError } from "../../../model/index.ts";
 import { LogCorruptError } from "../../host/errors.ts";
-import { type Principal, type StateMachine, type Turn, wrappedMachine } from "../../replication/index.ts";
+import { answerFault, type Principal, type StateMachine, type Turn, wrappedMachine } from "../../replication/index.ts";
 import type { LeaseClock } from "./lease-clock.ts";
 
 // biome-ignore lint/suspicious/noExplicitAny: a state machine of any types.
@@ -53,7 +53,7 @@ export const watchedMachine = (
   };
   const watched = <T>(answer: () => T): T => {
     const value = reported(answer);
-    const why = machine.answersArePlain ? undefined : refusalOf(value, "answer");
+    const why = machine.answersArePlain ? undefined : answerFault(value);
     if (why === undefined) return value;
     const error = new PlainDataError(why);
     report(error);
