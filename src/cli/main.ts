@@ -5,7 +5,7 @@ import { exitFault } from "../tools/errors/exit-code.ts";
 import { withSignalNumber } from "./process/interrupt.ts";
 import { packageRunner } from "./process/package-runner.ts";
 import { isUnnamedConnectError } from "./process/unnamed-connect-error.ts";
-import { sayFailure } from "./terminal/say-failure.ts";
+import { sayFailure, sayRejection } from "./terminal/say-failure.ts";
 
 /** An uncaught error anywhere ends the command with a sentence instead of a stack trace. */
 const end = (thrown: unknown): never => process.exit(sayFailure(thrown));
@@ -40,7 +40,7 @@ if (["serve", "up", "lock", "elect"].includes(command ?? "")) packageRunner();
 // `quorate up` starts don't run that file.
 if (command === "serve") process.on("SIGHUP", () => undefined);
 process.on("uncaughtException", (thrown) => void (isUnnamedConnectError(thrown) || end(thrown)));
-process.on("unhandledRejection", end);
+process.on("unhandledRejection", (reason) => process.exit(sayRejection(reason)));
 endWithoutReader();
 closeLostTerminalAtExit();
 // Imported here, so that a failure to load is reported like any other error.

@@ -2,6 +2,7 @@ import { isAccessRefusal } from "../../service/replication/access-control.ts";
 import { packageVersion } from "../../service/wire/package-version.ts";
 import { type Failure, failureOf } from "../../tools/errors/cli-error.ts";
 import { exitFault, exitUsage } from "../../tools/errors/exit-code.ts";
+import { placeOfException } from "../../tools/simulator/engine/exception-text.ts";
 import { complain } from "./terminal.ts";
 
 /** An error message as one sentence on one line. */
@@ -33,5 +34,15 @@ export const sayFailure = (thrown: unknown): number => {
   for (const line of lines.slice(0, 2)) complain(line);
   // The details are not wrapped, so that they can be copied.
   for (const line of lines.slice(2)) process.stderr.write(`${line}\n`);
+  return exitCode;
+};
+
+/** Like `sayFailure`, for a promise that nobody awaits. It may come from a user's state machine or protocol. */
+export const sayRejection = (reason: unknown): number => {
+  const { exitCode, message } = commandFailureOf(reason);
+  const place = placeOfException(reason);
+  if (exitCode !== exitFault || place === undefined) return sayFailure(reason);
+  complain(`quorate: a promise that nobody awaits was rejected at ${place}: ${asSentence(message)}`);
+  complain("A state machine or a protocol must not call async functions.");
   return exitCode;
 };

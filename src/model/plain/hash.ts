@@ -113,7 +113,7 @@ const hashBytes = (hash: number, value: Uint8Array): number => {
 };
 
 /** A longer array with holes is rejected: after `counts[1e9] = 1`, hashing them would take a minute. */
-const SPARSE_LENGTH_MAX = 1 << 20;
+const SPARSE_LENGTH_MAX = 1 << 24;
 
 const rejectHoles = (value: readonly unknown[]): void => {
   for (let index = 0; index < value.length; index++) if (!(index in value)) throw unlocatedError;

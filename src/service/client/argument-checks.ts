@@ -110,18 +110,21 @@ export const checkMembers = (value: unknown, argument: string): void => {
   for (const [at, id] of (value as readonly NodeId[]).entries()) checkMember(id, `${argument}[${at}]`);
 };
 
+/** The levels that a message wraps around a command or query. They count towards the limit of plain data. */
+const envelopeDepth = 2;
+
 /**
  * A copy of a command or query, since the caller may change the original before a retry.
  *
  * @throws PlainDataError if it is not plain data.
  */
 export const plainCopy = <T>(value: T, name: string): T => {
-  const refusal = refusalOf(value, name);
+  const refusal = refusalOf(value, name, envelopeDepth);
   if (refusal !== undefined) throw new PlainDataError(refusal);
   if (typeof value !== "object" || value === null) return value;
   const copy = clone(value);
   // Check the copy too, since a Proxy may return different values each time it is read.
-  const changed = refusalOf(copy, name);
+  const changed = refusalOf(copy, name, envelopeDepth);
   if (changed !== undefined) throw new PlainDataError(changed);
   return copy;
 };

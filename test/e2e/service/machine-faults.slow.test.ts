@@ -199,6 +199,17 @@ it.for([faultyMachine, { ...faultyMachine, slicing: inOneChunk }])(
   },
 );
 
+it("a command or query that is nested too deeply is refused, and the client goes on", async () => {
+  await using cluster = await start(faultyMachine);
+  for (let depth = 90; depth <= 101; depth++) {
+    const deep = Array.from({ length: depth }).reduce((inner) => [inner], null) as never;
+    const calls = await Promise.allSettled([cluster.client.execute(deep), cluster.client.query(deep)]);
+    for (const call of calls)
+      if (call.status === "rejected" || depth > 98) expect(call).toMatchObject({ reason: { name: "PlainDataError" } });
+  }
+  await cluster.send(1);
+});
+
 /** The entries that an idle service writes in a second. With a deadline that is due, it would write ten. */
 const idleEntries = async (cluster: Awaited<ReturnType<typeof start>>, id = 0) => {
   const before = cluster.status(id).applied;
@@ -271,12 +282,21 @@ describe.concurrent("faults that stop a replica", () => {
     expect((await until(() => cluster.local.failures.shift())).message).toContain("broken");
   });
 
-  it("an error in the restore of a snapshot", async () => {
-    await using cluster = await start({ ...faultyMachine, slicing: { ...inOneChunk, restore: () => JSON.parse("{") } });
+  it("an async init", async () => {
+    await expect(start({ ...faultyMachine, init: async () => ({}) } as never)).rejects.toThrow(
+      "init returns a promise",
+    );
+  });
+
+  it.for<[string, Slicing<State>["restore"]]>([
+    ["JSON", () => JSON.parse("{")],
+    ["slicing.restore returns a promise", (state) => Promise.resolve(state) as never],
+  ])("an error in the restore of a snapshot: %s", async ([cause, restore]) => {
+    await using cluster = await start({ ...faultyMachine, slicing: { ...inOneChunk, restore } });
     await cluster.send(12);
     await until(() => cluster.status().snapshot > 0);
     const refusal = await cluster.restart().catch((error) => error);
-    expect((refusal ?? (await until(() => cluster.local.failures[0]))).message).toContain("JSON");
+    expect((refusal ?? (await until(() => cluster.local.failures[0]))).message).toContain(cause);
     cluster.local.failures.length = 0;
   });
 });

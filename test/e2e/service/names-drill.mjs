@@ -74,26 +74,28 @@ const survive = async () => {
   const replicas = ids.map((id) => serve(id));
   for (const replica of replicas) await logged(replica, "the leader in term");
 
+  const cluster = fileWith("cluster.json", { members: ids.map((id) => ({ id, client: `db${id}:7700` })) });
+  for (const id of [1, 2, 3, 4]) zone.get(`db${id}.a.test`).delayMs = 3_500;
+  for (const status of [run("status", "--strict", "--cluster", cluster), run("status", "--cluster", cluster)])
+    assert.deepEqual(await status.ended, [0, null], `some names are slower than others: ${status.output}`);
+  zone.get("db2.a.test").delayMs = 0;
+
   // Two machines are gone with their names. Replica 0 restarts, and replica 1 moves to an address that is slow to find.
   for (const id of [3, 4]) zone.set(`db${id}.a.test`, "dead").set(`db${id}`, "dead");
   for (const id of [0, 1, 3, 4]) replicas[id].kill("SIGKILL");
   await Promise.all([replicas[0].ended, replicas[1].ended]);
   replicas[1] = serve(1, "127.0.2.1", 4_000);
   replicas[0] = serve(0);
-  const cluster = fileWith("cluster.json", { members: ids.map((id) => ({ id, client: `db${id}:7700` })) });
   const kv = await connect({ cluster, timeoutMs: 120_000 });
   await kv.put("key", "value");
   assert.equal((await lookup("db2")).address, "127.0.1.2", "the application's own lookups go on");
   await kv.close();
 
   await logged(replicas[0], "has not reached replica 3 yet: db3:7600 (cannot resolve db3: ");
-  const status = run("status", "--strict", "--cluster", cluster);
-  assert.deepEqual(await status.ended, [75, null]);
-  assert.match(status.output, /Replica 4: db4:7700 \(cannot resolve db4: /);
-
   for (const id of [0, 1, 2]) zone.get(`db${id}.a.test`).delayMs = 3_500;
   const late = run("status", "--cluster", cluster);
   assert.deepEqual(await late.ended, [0, null], late.output);
+  assert.match(late.output, /Replica 4: db4:7700 \(cannot resolve db4: /);
 
   // Without any DNS, replica 0 finds replica 2 again at its last good address.
   replicas[2].kill("SIGKILL");

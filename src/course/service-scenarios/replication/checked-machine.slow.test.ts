@@ -60,11 +60,18 @@ it.for<[Machine, string]>([
   [{ ...holds(), slicing }, "NaN is not plain data"],
   [{ ...holds(), slicing: { ...slicing, slice: () => JSON.parse("{") } }, "JSON"],
   [{ ...holds(), passTime: () => Promise.reject(new Error("late")) }, "must not be async"],
-  [{ ...holds(), dueMs: () => undefined as never }, "dueMs returns nothing"],
+  [{ ...holds(), hash: () => JSON.parse("{") }, "cannot hash its state"],
+  [{ ...holds(), hash: () => Number.NaN }, "hash: NaN"],
   [{ ...onExpiry((state) => state.users!.get(1)), dueMs: () => Math.min() }, "reading 'get'"],
   [{ ...onExpiry((state) => state.users!.get(1)), dueMs: (state) => holds().dueMs!(state) - 1 }, "reading 'get'"],
 ])("a fault that raises the alarm on a real replica is a violation (%#)", async ([machine, cause]) => {
   await expect(check(machine)).rejects.toThrow(new RegExp(`violate[\\s\\S]*${cause.replaceAll(" ", "\\s+")}`));
+});
+
+it("an apply that throws after a change violates termination, and not linearizability", async () => {
+  const { passTime: _passTime, ...timeless } = holds();
+  const apply = (state: State) => (state.expired++ === 1 ? JSON.parse("{") : state.expired);
+  await expect(check({ ...timeless, apply })).rejects.toThrow(/violates: OUT2\n[\s\S]*failed\s+on\s+execute\(1\)/);
 });
 
 it("a deadline that passes within a run leaves linearizability undecided, and not violated", async () => {

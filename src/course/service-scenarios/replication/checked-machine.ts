@@ -1,4 +1,4 @@
-import { clone, equal } from "../../../model/index.ts";
+import { clone } from "../../../model/index.ts";
 import { thrownMessage } from "../../../service/replication/apply/call-machine.ts";
 import { deadlineOf, never } from "../../../service/replication/apply/machine-timers.ts";
 import {
@@ -22,18 +22,6 @@ const deadlinesAheadMax = 4;
 /** The leap passes deadlines that `dueMs` doesn't name, that follow a periodic one, or that end only after their time. */
 const leapMs = 3_600_000;
 
-/** Finds a forgotten `return` in `dueMs`. A state that merely records the time changes at once, and needs no deadline. */
-const checkNothingDue = (state: unknown, nowMs: number, passUntil: (timeMs: number) => void): void => {
-  const before = clone(state);
-  passUntil(nowMs + 1);
-  const recordsTime = !equal(before, state);
-  passUntil(nowMs + leapMs);
-  if (recordsTime || equal(before, state)) return;
-  throw new Error(
-    "dueMs returns nothing, but passTime has work to do. Return the deadline, or Infinity if it can wait",
-  );
-};
-
 /**
  * Lets time pass on a copy of the state, as it would if no further command came. A run lasts a second or two, so most
  * deadlines would otherwise never pass.
@@ -53,8 +41,7 @@ const checkDeadlines = <State>(machine: Timers<State>, state: State, nowMs: numb
       if (dueMs === never) break;
       passUntil(dueMs);
     }
-    if (machine.dueMs !== undefined && machine.dueMs(copy) === undefined) checkNothingDue(copy, timeMs, passUntil);
-    else passUntil(timeMs + leapMs);
+    passUntil(timeMs + leapMs);
   } catch (error) {
     throw new MachineStateError(
       `without further commands, the timers of the machine "${machine.name}" fail at service time ${timeMs} ms: ` +

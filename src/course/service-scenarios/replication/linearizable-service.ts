@@ -1,4 +1,5 @@
 import { clone } from "../../../model/index.ts";
+import { machineFailed } from "../../../service/replication/apply/call-machine.ts";
 import type { CommandOutcome, QueryOutcome } from "../../../service/replication/outcome.ts";
 import type { StateMachine } from "../../../service/replication/state-machine.ts";
 import {
@@ -31,6 +32,15 @@ export const describeMachineCall = (input: MachineInput<unknown, unknown>, outpu
   return output === undefined ? call : `${call} → ${spelledOut(output)}`;
 };
 
+/** A call that throws keeps its changes, as on a replica. OUT2 reports such calls. */
+const outputOrFailure = <Output>(call: () => Output): Output => {
+  try {
+    return call();
+  } catch {
+    return machineFailed as Output;
+  }
+};
+
 /** Uses a state machine as its own sequential specification. */
 const specificationOfMachine = <State, Command, Answer, Query, Result>(
   machine: StateMachine<State, Command, Answer, Query, Result>,
@@ -39,10 +49,10 @@ const specificationOfMachine = <State, Command, Answer, Query, Result>(
     name: machine.name,
     init: () => machine.init(),
     apply: (state, input) => {
-      if (input.kind === "query") return { state, output: machine.query(state, input.query) };
+      if (input.kind === "query") return { state, output: outputOrFailure(() => machine.query(state, input.query)) };
       const after = clone(state);
       const turn = { index: 0, place: 0, timeMs: 0, setting: machine.setting };
-      return { state: after, output: machine.apply(after, input.command, turn) };
+      return { state: after, output: outputOrFailure(() => machine.apply(after, input.command, turn)) };
     },
     readOnly: (input) => input.kind === "query",
     describe: describeMachineCall,

@@ -7,7 +7,7 @@ import {
   type ServiceData,
   type SnapshotChunk,
 } from "../../../service/replication/apply/service-snapshot.ts";
-import { hashOf, hashOrFault, type StateMachine, slicingOf } from "../../../service/replication/state-machine.ts";
+import { hashOrFault, type StateMachine, slicingOf } from "../../../service/replication/state-machine.ts";
 import { type AnyProperty, property } from "../../../tools/checkers/index.ts";
 
 /** The path of the module that hosts the state machine. */
@@ -63,7 +63,6 @@ export const sameReplicatedState = <State, Command, Answer, Query, Result>(
   machine: StateMachine<State, Command, Answer, Query, Result>,
   id = "SMR4",
 ): AnyProperty => {
-  const stateOf = (service: ServiceData<State, unknown>) => comparableOf(service, hashOf(machine, service.data));
   const compare = (
     s: Known<State>,
     index: number,
@@ -96,8 +95,11 @@ export const sameReplicatedState = <State, Command, Answer, Query, Result>(
       else if (s.snapshots.get(node)!.isCheckpoint === true) return;
       else addChunk(s.snapshots.get(node)!, chunk, slicingOf(machine));
       if (!isLast) return;
-      const state = stateOf(s.snapshots.get(node)!);
+      const snapshot = s.snapshots.get(node)!;
       s.snapshots.delete(node);
+      const { hash, fault } = hashOrFault(machine, snapshot.data);
+      if (fault !== null) return report.violated(fault, event);
+      const state = comparableOf(snapshot, hash);
       compare(s, index, { state, node, where: `the snapshot of process ${node}`, event }, report);
     },
     inspect(s, look, report) {
@@ -105,13 +107,15 @@ export const sameReplicatedState = <State, Command, Answer, Query, Result>(
         const state = look.state(node, path) as HostState<State, unknown, unknown> | undefined;
         if (state === undefined || state.applying !== undefined || state.index === 0 || state.index === s.at.get(node))
           continue;
+        const { hash, fault } = hashOrFault(machine, state.data);
         // The replica itself reports a state that is not plain data.
-        if (hashOrFault(machine, state.data).hash === null) continue;
+        if (fault !== null && machine.hash === undefined) continue;
+        if (fault !== null) return report.violated(fault, look.event);
         s.at.set(node, state.index);
         compare(
           s,
           state.index,
-          { state: stateOf(state), node, where: `the state of process ${node}`, event: look.event },
+          { state: comparableOf(state, hash), node, where: `the state of process ${node}`, event: look.event },
           report,
         );
       }

@@ -39,6 +39,8 @@ export interface CheckedCalls<Command, Answer, Query, Result> {
   readonly lead: ((request: LeaderRequest) => Promise<void>) | null;
   /** For each replica that is not connected: its address and the last error. */
   readonly failures: () => ReadonlyMap<NodeId, string>;
+  /** Whether the connection to some replica waits for the first lookup of its name. */
+  readonly awaitsLookup: () => boolean;
   /** Aborted when the connection has closed. */
   readonly stopped: AbortSignal;
 }

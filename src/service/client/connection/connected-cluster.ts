@@ -13,7 +13,7 @@ import { ServerConnections } from "./server-connections.ts";
 
 const statusMs = 3_000;
 /** By default, the system waits 5 s for a dead name server, and does so again for each search domain. */
-const lookupMsMax = 20_000;
+export const lookupMsMax: number = 20_000;
 /** Once one replica has answered a status request, the client waits this long for the others. */
 const othersMs = 1_000;
 /** Interval between two requests for the member list. */

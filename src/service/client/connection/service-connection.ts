@@ -149,6 +149,7 @@ export class ServiceConnection<Command, Answer, Query, Result> implements AsyncD
       askProgress: () => this.#host.requests.askProgress!(),
       lead: pbft === null ? (request) => this.#cluster.lead(request) : null,
       failures: () => this.#cluster.connections.failures,
+      awaitsLookup: () => this.#cluster.connections.awaitsLookup,
       stopped: this.#stopped.signal,
     });
     this.#cluster = new ConnectedCluster(file, connector, {

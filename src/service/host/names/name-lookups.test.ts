@@ -43,10 +43,10 @@ it("the last good address serves while a lookup is slow or fails, until the name
   expect(await lookUp(() => vi.advanceTimersByTime(100))).toEqual(["10.0.0.2"]);
 });
 
-it("retried connections reuse an error for a second, and addresses for three", async () => {
+it("retried connections reuse an error, and addresses, for three seconds", async () => {
   const { names, asked, lookUp } = lookups();
   await expect(lookUp(({ reject }) => reject(failure("ENOTFOUND")))).rejects.toThrow("ENOTFOUND");
-  vi.advanceTimersByTime(999);
+  vi.advanceTimersByTime(2_999);
   await expect(names.addressesOf("db", signal)).rejects.toThrow("ENOTFOUND");
   await lookUp(({ resolve }) => resolve(["10.0.0.1"]));
   vi.advanceTimersByTime(2_999);

@@ -19,8 +19,7 @@ type Known = { readonly reusedUntilMs: number } & (
 );
 
 /** A lookup starts a process, so retried connections reuse its result for a while. */
-const addressesReusedMs = 3_000;
-const errorReusedMs = 1_000;
+const reusedMs = 3_000;
 /** A lookup has this long to replace the last good addresses. It continues afterwards, for the next connection. */
 const freshMsMax = 100;
 const namesMax = 1_024;
@@ -83,16 +82,12 @@ export class NameLookups {
   async #lookUp(host: string, signal: AbortSignal): Promise<Addresses> {
     try {
       const addresses = await this.#resolve(host, signal);
-      return this.#remember(host, {
-        kind: "addresses",
-        addresses,
-        reusedUntilMs: performance.now() + addressesReusedMs,
-      });
+      return this.#remember(host, { kind: "addresses", addresses, reusedUntilMs: performance.now() + reusedMs });
     } catch (error) {
       if (signal.aborted) throw error;
       // getent doesn't tell an unknown name from a failure of DNS, so the last good addresses stay in both cases.
       const last = this.#known.get(host);
-      const reusedUntilMs = performance.now() + errorReusedMs;
+      const reusedUntilMs = performance.now() + reusedMs;
       return this.#remember(
         host,
         last?.kind === "addresses" ? { ...last, reusedUntilMs } : { kind: "error", error, reusedUntilMs },

@@ -1,6 +1,7 @@
 import { EventEmitter } from "node:events";
 import type { Socket } from "node:net";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
+import { nameLookups } from "../names/name-lookups.ts";
 import { openSocket } from "./open-socket.ts";
 
 class Attempt extends EventEmitter {
@@ -31,6 +32,15 @@ describe("opening a connection", () => {
     const socket = await openSocket(address, new AbortController().signal, { start });
     expect(socket).toBe(attempts[1]);
     expect(attempts.map(({ isDestroyed }) => isDestroyed)).toEqual([true, false]);
+  });
+
+  it("starts no further attempt while the name is looked up", async () => {
+    const isAwaited = vi.spyOn(nameLookups, "isAwaited").mockReturnValue(true);
+    onTestFinished(() => isAwaited.mockRestore());
+    const { attempts, start } = attemptsBut(0, "connect");
+    const opening = openSocket(address, new AbortController().signal, { start, timeoutMs: 500 });
+    await expect(opening).rejects.toThrow("no answer from DNS");
+    expect(attempts).toHaveLength(1);
   });
 
   it("fails as soon as one attempt is refused", async () => {

@@ -54,7 +54,10 @@ export const openSocket = (
         resolve(socket);
       });
     };
-    const next = setInterval(attempt, attemptDelayMs);
+    // Attempts that wait for one lookup would all connect at once.
+    const next = setInterval(() => {
+      if (!nameLookups.isAwaited(address.host)) attempt();
+    }, attemptDelayMs);
     const late = setTimeout(() => fail(new Error(`${silenceText(address)} within ${timeoutMs / 1_000} s`)), timeoutMs);
     const keep = onAbort(signal, () => fail(new Error("cancelled")));
     attempt();

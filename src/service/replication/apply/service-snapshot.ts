@@ -180,7 +180,8 @@ export const addChunk = <State, Answer>(
   chunk: Exclude<SnapshotChunk, { readonly kind: "service" }>,
   slicing: Slicing<State>,
 ): void => {
-  if (chunk.kind === "machine") incoming.data = slicing.restore(incoming.data, chunk.chunk, incoming.version);
+  if (chunk.kind === "machine")
+    incoming.data = synchronous("slicing.restore", slicing.restore(incoming.data, chunk.chunk, incoming.version));
   else
     for (const [number, session] of copySessions(chunk.sessions as ClientSessions<Answer>))
       incoming.sessions.set(number, session);

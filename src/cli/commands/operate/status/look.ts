@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { checkedCalls } from "../../../../service/client/connection/checked-calls.ts";
+import { lookupMsMax } from "../../../../service/client/connection/connected-cluster.ts";
 import { leaderIn, type ServiceConnection } from "../../../../service/client/index.ts";
 import { faultsOfFollowers, type Look } from "./weaknesses.ts";
 
@@ -16,18 +17,24 @@ const followMsMax = 3_000;
 const areAllAtOneIndex = ({ reports, answers }: Look): boolean =>
   answers.length === reports.size && new Set(answers.map(({ hashedAt }) => hashedAt)).size <= 1;
 
-/** The status of all replicas. Retries briefly while they disagree. */
-export const lookAt = async (connection: ServiceConnection<unknown, unknown, unknown, unknown>): Promise<Look> => {
+/** The status of all replicas. Retries briefly while they disagree. `needsAll` also waits for names that are slow. */
+export const lookAt = async (
+  connection: ServiceConnection<unknown, unknown, unknown, unknown>,
+  needsAll: boolean,
+): Promise<Look> => {
+  const { failures, awaitsLookup } = checkedCalls.get(connection)!;
+  const lookupsEndMs = performance.now() + lookupMsMax;
   let startMs: number | undefined;
   let targetIndex: number | undefined;
   for (; ; await sleep(pauseMs)) {
+    const wasLookingUp = awaitsLookup() && performance.now() < lookupsEndMs;
     const reports = await connection.status();
     const answers = [...reports.values()].filter((report) => report !== null);
     const leading = leaderIn(answers);
-    startMs ??= performance.now();
+    // The time counts from the end of the lookups, so that a slow name doesn't make a healthy cluster fail.
+    if (startMs === undefined || (wasLookingUp && (needsAll || leading === null))) startMs = performance.now();
     targetIndex ??= leading?.commit;
-    const failures = checkedCalls.get(connection)!.failures();
-    const look = { reports, answers, leading, targetIndex: targetIndex ?? 0, failures };
+    const look = { reports, answers, leading, targetIndex: targetIndex ?? 0, failures: failures() };
     const isFollowed = leading === null || faultsOfFollowers(look).length === 0;
     const waitMs = isFollowed ? (areAllAtOneIndex(look) ? 0 : lookMsMax) : followMsMax;
     if (performance.now() >= startMs + waitMs) return look;

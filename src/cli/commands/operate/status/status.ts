@@ -31,7 +31,7 @@ export const status = async (flags: StatusFlags): Promise<number> => {
     cluster: file,
     ...(await loginOf(flags)),
   });
-  const look = await lookAt(connection);
+  const look = await lookAt(connection, flags.strict === true);
   const { reports, answers, leading } = look;
   const leader = leading?.member ?? null;
   const { endpoints } = connection;

@@ -101,9 +101,9 @@ export const causeOfNoLeader = (reports: readonly ReplicaReport[]): string | nul
   const majority = majorityOf(voters.length);
   if (running.filter(({ repair }) => repair === "log").length >= majority)
     return "A majority of the voters has lost its log, so the replicas can't repair each other. Restore the last snapshot, or run `quorate recover` for an undamaged replica.";
-  if (running.length < majority)
-    return `A leader needs ${majority} of ${counted(voters.length, "voter")}: start those that are down.`;
   const { leader } = known;
   const isFollowed = leader !== null && reports.every((report) => report.leader === leader && report.member !== leader);
-  return isFollowed ? `The others still follow replica ${leader}, so it may be unreachable only from here.` : null;
+  if (isFollowed) return `The others still follow replica ${leader}, so it may be unreachable only from here.`;
+  if (running.length >= majority) return null;
+  return `A leader needs ${majority} of ${counted(voters.length, "voter")}: start those that are down.`;
 };
