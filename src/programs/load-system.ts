@@ -10,7 +10,6 @@ import { prepareDatabases } from "./databases/prepare-database.ts";
 import type { Namespace } from "./modules/namespaces.ts";
 import { loadSharedModules } from "./modules/shared-modules.ts";
 import { installSimulation } from "./node/install.ts";
-import { assertionsIn, mayAssert } from "./run/assertions.ts";
 import { hostsOf } from "./run/hosts.ts";
 import { isSystem, type System } from "./system.ts";
 import { runCalmly, systemScenario } from "./system-scenario.ts";
@@ -50,9 +49,7 @@ const describeSystem = (file: string, wanted: string | undefined) => {
     (exports: Namespace): System["test"] =>
     (sim) =>
       systemsIn(exports).get(name)!.test(sim);
-  const isShared = [...systems.values()].some(({ test }) => String(test) !== String(system.test));
-  const assertions = isShared && !mayAssert(system.test) ? undefined : assertionsIn(file, isShared);
-  return { name, system, plan: { ...system, hosts: hostsOf(file, system), testOf, assertions } };
+  return { name, system, plan: { ...system, hosts: hostsOf(file, system), testOf } };
 };
 
 /** Loads a file that exports a system. From then on, this thread can simulate programs. */

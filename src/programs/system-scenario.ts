@@ -2,20 +2,22 @@
 import { network, type SystemModel } from "../model/index.ts";
 import { listed } from "../model/text/lists.ts";
 import { admitRun, withBoxCaveats } from "../tools/simulator/campaign/box-verdict.ts";
-import { type BlackBoxes, blackBoxes } from "../tools/simulator/engine/black-box.ts";
+import { type BlackBoxes, blackBoxes, sweepDecision } from "../tools/simulator/engine/black-box.ts";
 import { hostBoxes, type StartBoxes } from "../tools/simulator/engine/box-host.ts";
 import type { InternalRunResult } from "../tools/simulator/engine/run-input.ts";
 import { type AnyScenario, prepare, runOnce, type Setup, scenario, UsageError } from "../tools/simulator/index.ts";
-import { drawFaults, type FaultKind, faultKinds, faultNames, faultsDefault, type Occasions } from "./run/fault-plan.ts";
+import { type FaultKind, faultKinds, faultNames, faultsDefault, type Occasions } from "./run/fault-plan.ts";
 import { propertiesOf } from "./run/properties.ts";
 import { drawDecision } from "./run/simulator.ts";
 import { storyOf } from "./run/story.ts";
+import { Sweep } from "./run/sweep.ts";
 import { type SystemPlan, SystemRun, settingDecision, victimsOf } from "./run/system-run.ts";
+import type { SystemFaults } from "./system.ts";
 
 /** TCP makes the links reliable. Delays are bounded, except for the faults in the budget. */
 const model: SystemModel = { network: "reliable", nodes: "crash-recovery", timing: "eventually-synchronous" };
 const settable: readonly string[] = ["delayMsMin", "delayMsMax", "delays"];
-const editable: ReadonlySet<string> = new Set(["swarm", "fault", settingDecision, drawDecision]);
+const editable: ReadonlySet<string> = new Set(["swarm", "fault", sweepDecision, settingDecision, drawDecision]);
 
 /** The hosts inject all faults, and the test ends the run. */
 const setupOf = (
@@ -57,11 +59,28 @@ export const runCalmly = (
 /** A test may draw its sizes, so one run alone could be far from the usual. */
 const countedSeeds = [1, 2, 3];
 
-const countOccasions = (plan: SystemPlan): Occasions => {
-  const all = countedSeeds.map((seed) => runCalmly(plan, seed).run.faults.counted);
+const occasionsIn = (runs: readonly SystemRun[], { hosts }: SystemPlan): Occasions => {
   const meanOf = (trigger: keyof Occasions): number[] =>
-    plan.hosts.map((_, node) => Math.ceil(all.reduce((sum, counted) => sum + counted[trigger][node]!, 0) / all.length));
+    hosts.map((_, node) =>
+      Math.ceil(runs.reduce((sum, { faults }) => sum + faults.counted[trigger][node]!, 0) / runs.length),
+    );
   return { moments: meanOf("moments"), segments: meanOf("segments") };
+};
+
+/** Learns from runs without faults where faults can strike, and returns the function that starts a run with faults. */
+const starterWithFaults = (plan: SystemPlan, budget: SystemFaults): StartBoxes => {
+  const runs: SystemRun[] = [];
+  for (const seed of countedSeeds) {
+    runs.push(runCalmly(plan, seed).run);
+    if (runs.at(-1)!.failureToStart() !== undefined) break;
+  }
+  // A short test ends before a program has used all its starts.
+  const failures = runs.map((run) => run.failureToStart(1));
+  const failureToStart = runs.at(-1)!.failureToStart() ?? (failures.includes(undefined) ? undefined : failures[0]);
+  const steps = runs.map(({ faults }) => faults.steps);
+  const sweep = new Sweep(budget, occasionsIn(runs, plan), steps, (kind) => victimsOf(plan, kind));
+  const swept = { ...plan, stepKeys: sweep.stepKeys, failureToStart };
+  return (engine) => new SystemRun(swept, engine, sweep.plan(engine.choices));
 };
 
 const checkSettings = (given: SystemModel, settings: object): void => {
@@ -88,12 +107,11 @@ export const systemScenario = (id: string, given: SystemPlan): AnyScenario => {
   const budget = given.faults ?? faultsDefault;
   const used = faultKinds.filter((kind) => budget[kind]);
   const plan = { ...given, notTried: notTriedOf(given, used) };
-  let occasions: Occasions | undefined;
+  let startWithFaults: StartBoxes | undefined;
   const start: StartBoxes = (engine) => {
     if (used.length === 0) return new SystemRun(plan, engine, []);
-    occasions ??= countOccasions(plan);
-    const planned = drawFaults(engine.choices, budget, occasions, (kind) => victimsOf(plan, kind));
-    return new SystemRun(plan, engine, planned);
+    startWithFaults ??= starterWithFaults(plan, budget);
+    return startWithFaults(engine);
   };
   return scenario({
     id,

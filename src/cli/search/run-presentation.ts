@@ -6,6 +6,7 @@ import { propertyTitle } from "../../tools/reports/text/property-title.ts";
 import { happenedIn, reportJson, reportText, violationText, wasShrunk } from "../../tools/reports/text/report-text.ts";
 import { plainTerminal } from "../../tools/reports/text/terminal-text.ts";
 import { verdictLines } from "../../tools/reports/text/verdict-text.ts";
+import { warningsOf } from "../../tools/reports/warnings.ts";
 import type { TestCase } from "../terminal/junit.ts";
 import type { Presentation } from "../terminal/presentation.ts";
 import { terminalOf } from "../terminal/terminal.ts";
@@ -24,7 +25,7 @@ const casesOf = (report: RunReport, file: FileArguments | undefined): readonly T
       // Always give the replay string of the shrunk run, however long it is. Unlike a terminal, a file has room for it.
       details:
         violation === undefined
-          ? [line, ...happenedIn(report)].join("\n")
+          ? [line, ...warningsOf(report).map((text) => `Warning: ${text}`), ...happenedIn(report)].join("\n")
           : violationText({ ...violation, unshrunkReplay: undefined }, plainTerminal, quoted(file)),
     };
   });
@@ -34,11 +35,20 @@ const missedBugCases = (report: RunReport): readonly TestCase[] =>
     ? [{ suite: report.scenario, name: report.bug!.name, outcome: "unknown", message: missedBugClause }]
     : [];
 
+const jsonOf = (report: RunReport): object => {
+  const warnings = warningsOf(report);
+  return {
+    ...reportJson(report),
+    ...(warnings.length > 0 && { warnings }),
+    ...(missesBug(report) && { wasBugMissed: true }),
+  };
+};
+
 /** The report in each form. `file` is the user's file, if the scenario is in one. */
 export const runPresentation = (report: RunReport, file?: FileArguments): Presentation => ({
   outcome: outcomeOf(report),
   text: () => reportText(report, terminalOf(), quoted(file)),
-  json: () => ({ ...reportJson(report), ...(missesBug(report) && { wasBugMissed: true }) }),
+  json: () => jsonOf(report),
   cases: () => [...casesOf(report, file), ...missedBugCases(report)],
 });
 

@@ -18,11 +18,16 @@ import { campaignProgress, duration } from "../terminal/progress.ts";
 import { terminalOf } from "../terminal/terminal.ts";
 import { type FileArguments, quoted } from "./run-presentation.ts";
 
+const runsText = (task: RunTask | ReplayTask, runs: number, seconds: number): string => {
+  if (task.kind === "replay") return campaignProgress(runs, seconds, 1, undefined);
+  const { overtime, seconds: secondsMax = 0 } = task;
+  const limits = overtime !== undefined && seconds > secondsMax && runs < overtime.runs ? overtime : task;
+  return campaignProgress(runs, seconds, limits.runs, limits.seconds);
+};
+
 /** Returns a function that describes the progress of a task that starts now. */
 export const progressText = (task: RunTask | ReplayTask, pulse: Int32Array): (() => string) => {
   const id = task.scenario.kind === "id" ? task.scenario.id : task.scenario.path;
-  const runsMax = task.kind === "run" ? task.runs : 1;
-  const secondsMax = task.kind === "run" ? task.seconds : undefined;
   const startedAt = performance.now();
   const read = (index: number): number => Atomics.load(pulse, index);
   return () => {
@@ -30,8 +35,7 @@ export const progressText = (task: RunTask | ReplayTask, pulse: Int32Array): (()
     if (read(pulsePhase) === phaseLoading) return `${id}: loading`;
     if (task.kind === "run" && task.processes !== undefined)
       return `${id}: run ${grouped(read(pulseRuns) + 1)} on real processes · ${duration(seconds)}`;
-    if (read(pulsePhase) === phaseRunning)
-      return `${id}: ${campaignProgress(read(pulseRuns), seconds, runsMax, secondsMax)}`;
+    if (read(pulsePhase) === phaseRunning) return `${id}: ${runsText(task, read(pulseRuns), seconds)}`;
     if (read(pulseShrinking) === 0) return `${id}: shrinking · ${duration(seconds)}`;
     return [
       `${id}: shrinking ${read(pulseShrinking)} of ${read(pulseViolated)}`,

@@ -1,6 +1,7 @@
 import { relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import {
+  aBoolean,
   aFunction,
   anObject,
   aPath,
@@ -25,6 +26,7 @@ import { doubtsIn } from "../../tools/reports/text/occurrences-text.ts";
 import { reportText } from "../../tools/reports/text/report-text.ts";
 import { remarkTexts } from "../../tools/reports/text/summary-text.ts";
 import { painter } from "../../tools/reports/text/terminal-text.ts";
+import { strictly, warningsOf } from "../../tools/reports/warnings.ts";
 import type { RunTask } from "../../tools/searches/search-task.ts";
 import { type AnyScenario, prepare, UsageError } from "../../tools/simulator/index.ts";
 import { searchInWorker } from "../../tools/workers/search-in-worker.ts";
@@ -41,6 +43,8 @@ export interface AssertHoldsOptions {
   readonly model?: Partial<SystemModel>;
   /** The file that exports the scenario, for the replay command in the message. */
   readonly file?: string;
+  /** If true, a warning leaves the properties undecided, so the assertion fails. */
+  readonly strict?: boolean;
 }
 
 /** A property is violated or undecided. The message is the report of `quorate run`, with the diagram. */
@@ -72,12 +76,14 @@ const fields = {
   parameters: optional(anObject),
   model: optional(anObject),
   file: optional(aPath),
+  strict: optional(aBoolean),
 };
 const known: KnownOptions<AssertHoldsOptions> = {
   runs: true,
   seed: true,
   parameters: true,
   file: true,
+  strict: true,
   model: { network: true, nodes: true, timing: true },
 };
 const drawing = { width: 80, colour: false, ascii: false };
@@ -91,13 +97,15 @@ const shrinkRunsMax = 300;
 const stepSeconds = 60;
 
 /** The verdicts of a report, if every property holds. */
-const verdictsIfHeld = (report: RunReport, file: string): readonly Verdict[] => {
+const verdictsIfHeld = (searched: RunReport, file: string, { strict }: AssertHoldsOptions): readonly Verdict[] => {
+  const report = strict === true ? strictly(searched) : searched;
   const { verdicts, scenario } = report;
   const outcome = outcomeOf(report);
   if (outcome === "holds") {
     // A test that passes prints no report.
     const { summary, occurrences = [] } = report;
-    for (const remark of summary === undefined ? doubtsIn(occurrences) : remarkTexts(summary))
+    const remarks = summary === undefined ? doubtsIn(occurrences) : remarkTexts(summary);
+    for (const remark of [...warningsOf(report), ...remarks])
       process.emitWarning(`${scenario}: ${remark}`, { code: "QUORATE_REMARK" });
     return verdicts;
   }
@@ -125,7 +133,11 @@ const assertScenario = (scenario: AnyScenario, options: AssertHoldsOptions): rea
   const task = { drawing, code: codeVersion(), exhaustive: false };
   const { report } = searchAndReport(prepared, { runs, seed, shrinkRunsMax, code: task.code }, task);
   const found = audited(report, prepared, { seed, runs });
-  return verdictsIfHeld({ ...found, scenario: id, title, seconds: (performance.now() - startMs) / 1_000 }, file);
+  return verdictsIfHeld(
+    { ...found, scenario: id, title, seconds: (performance.now() - startMs) / 1_000 },
+    file,
+    options,
+  );
 };
 
 /** Under Jest, a URL may come from another realm. */
@@ -161,7 +173,7 @@ const assertFile = async ({ href, hash }: URL, options: AssertHoldsOptions): Pro
   const { report } = await searchInWorker(task, { stepSeconds }).catch((thrown: unknown) => {
     throw thrown instanceof CliError && thrown.exitCode === exitUsage ? new UsageError(thrown.message) : thrown;
   });
-  return verdictsIfHeld(report, file);
+  return verdictsIfHeld(report, file, options);
 };
 
 /**

@@ -22,8 +22,8 @@ export interface MachineSite {
   nowUs(): number;
   /** The wall clock minus `nowUs`. */
   wallOffsetUs(): number;
-  /** Comes before each effect of the process. A fault may strike here, and end the process. */
-  moment(): void;
+  /** Comes before each effect of the process. A fault may strike here, and end the process. `change` names a change of a file. */
+  moment(change?: string): void;
   print(text: string): void;
   /** Adds a remark to the story. */
   remark(text: string, facts?: StoryFacts): void;

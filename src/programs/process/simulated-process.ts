@@ -234,8 +234,8 @@ export class SimulatedProcess {
   }
 
   /** Comes before an effect on the disk. Throws if the process has ended, by a fault here or earlier. */
-  moment(): void {
-    if (this.isAlive) this.machine.moment();
+  moment(change: string): void {
+    if (this.isAlive) this.machine.moment(change);
     this.assertAlive();
   }
 

@@ -1,5 +1,11 @@
 import type { EventId } from "../../model/index.ts";
-import { type CallTally, withoutIds, withTally } from "../../tools/simulator/campaign/box-summary.ts";
+import {
+  type CallTally,
+  type Warning,
+  withoutIds,
+  withTally,
+  withWarning,
+} from "../../tools/simulator/campaign/box-summary.ts";
 import type { BoxEngine } from "../../tools/simulator/engine/black-box.ts";
 import type { BoxCaveats } from "../../tools/simulator/engine/run-input.ts";
 import { shortened } from "../shortened.ts";
@@ -36,6 +42,8 @@ export interface CallSite {
   failed(error: unknown): void;
   /** Whether no fault has struck yet. */
   isUndisturbed(): boolean;
+  /** Whether the test has signalled a program, or has yet to start one. */
+  hasInterfered(): boolean;
   ended(call: PendingCall): void;
 }
 
@@ -63,6 +71,8 @@ export class Calls {
   isHealed = false;
   /** How the calls have ended. */
   tallies: readonly CallTally[] = [];
+  /** The calls that have failed before any fault. */
+  warnings: readonly Warning[] = [];
   readonly #succeeded = new Map<string, true>();
   readonly #broken = new Map<string, string>();
   readonly #site: CallSite;
@@ -81,10 +91,6 @@ export class Calls {
     return this.#firstFailure === undefined
       ? "the test makes no call, so no fault struck: wrap its requests in sim.call"
       : `no call succeeded. The first to fail was ${this.#firstFailure}`;
-  }
-
-  get hasFailed(): boolean {
-    return this.#firstFailure !== undefined;
   }
 
   /** A failure after the faults that no retry has made up for. */
@@ -173,6 +179,11 @@ export class Calls {
     }
     const why = errorText(error);
     this.#firstFailure ??= `${withPlace(text, origin)}: ${why}`;
+    if (this.#site.isUndisturbed() && !this.#site.hasInterfered())
+      this.warnings = withWarning(this.warnings, {
+        key: group,
+        text: `${withPlace(text, origin)}, fails before any fault: ${why}. ${remedy}.`,
+      });
     if (isLate)
       this.#lateFailures.set(
         group,

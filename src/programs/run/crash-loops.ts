@@ -1,3 +1,4 @@
+import { stripVTControlCharacters } from "node:util";
 import type { NodeId } from "../../model/index.ts";
 import { shortened } from "../shortened.ts";
 import type { Exit } from "../system.ts";
@@ -14,8 +15,8 @@ interface Exits {
   otherUsMax: number;
   /** When the latest process ended, unless it exited with 0 or was stopped by the test. */
   failedAtUs: number | undefined;
-  /** Whether it has exited with an error before any fault. */
-  hasFailedUndisturbed: boolean;
+  /** Describes its latest exit with an error before any fault. */
+  failureText: string | undefined;
 }
 
 /** A program that has stayed up for this long is taken to work. */
@@ -27,21 +28,34 @@ const noExits: Readonly<Exits> = {
   failingUsMax: 0,
   otherUsMax: 0,
   failedAtUs: undefined,
-  hasFailedUndisturbed: false,
+  failureText: undefined,
 };
 
 /** Whether a start has got clearly further than those that failed. */
 const hasWorked = (machine: Machine, { hasFinished, failingUsMax, otherUsMax }: Exits): boolean =>
   hasFinished || Math.max(otherUsMax, machine.lifeUs) > 1.5 * failingUsMax + 10_000;
 
-/** Leaves out stack frames, and the fields of an error. */
-const lastLineOf = ({ output }: Machine): string => {
-  const line = output.split("\n").findLast((text) => /^[^\s}]/.test(text));
-  return line === undefined ? "" : ` (its last line is: ${shortened(logLineText(line))})`;
+const linesShownMax = 8;
+const lineLengthMax = 500;
+/** A program gets this many starts, a second apart, to wait for the others. Loading a large one is costly. */
+const failedStartsMax = 10;
+
+/** Leaves out stack frames. */
+const lastLinesOf = ({ latestOutput }: Machine): readonly string[] =>
+  stripVTControlCharacters(latestOutput)
+    .split("\n")
+    .filter((line) => /\w/.test(line) && !/^\s+at /.test(line))
+    .slice(-linesShownMax)
+    .map((line) => shortened(logLineText(line.trim()), lineLengthMax));
+
+/** `when` is a clause such as "although all faults are over". */
+export const crashLoopText = (machine: Machine, when: string): string => {
+  const lines = lastLinesOf(machine);
+  const output = lines.length === 0 ? "It prints nothing" : ["Its last lines are:", ...lines].join("\n> ");
+  return `the host ${machine.name} exits with an error at every start, ${when}. ${output}`;
 };
 
-export const crashLoopText = (machine: Machine): string =>
-  `the host ${machine.name} exits with an error at every start${lastLineOf(machine)}`;
+const failedStartText = (machine: Machine): string => crashLoopText(machine, "without any fault");
 
 /** Notices programs that fail at every start, since the test then checks a system without them. */
 export class CrashLoops {
@@ -60,7 +74,13 @@ export class CrashLoops {
     }
     exits.errors++;
     exits.failingUsMax = Math.max(exits.failingUsMax, lifeUs);
-    exits.hasFailedUndisturbed ||= !hasFaultStruck && host.mayThrow !== true;
+    if (!hasFaultStruck && host.mayThrow !== true) exits.failureText = failedStartText(machine);
+  }
+
+  /** Why a program has never started, if it has failed at least `startsMin` times. Ask only while no fault has struck. */
+  failureToStart(machine: Machine, startsMin: number = failedStartsMax): string | undefined {
+    const exits = this.#exits.get(machine.node) ?? noExits;
+    return exits.errors >= startsMin && !hasWorked(machine, exits) ? exits.failureText : undefined;
   }
 
   hasFailedSince({ node }: Machine, atUs: number): boolean {
@@ -88,7 +108,7 @@ export class CrashLoops {
       const exits = this.#exits.get(node) ?? noExits;
       // A fault may have kept a program from failing.
       if (exits.errors === 0 ? !hasFaultStruck : hasWorked(machine, exits)) succeeded[`host ${name}`] = true;
-      if (exits.hasFailedUndisturbed) broken[`host ${name}`] = crashLoopText(machine);
+      if (exits.failureText !== undefined) broken[`host ${name}`] = exits.failureText;
     }
     return { succeeded, broken };
   }

@@ -35,7 +35,9 @@ export interface Occasions {
   readonly segments: number[];
 }
 
-export const triggerOf = (kind: FaultKind): keyof Occasions =>
+export type Trigger = keyof Occasions;
+
+export const triggerOf = (kind: FaultKind): Trigger =>
   kind === "resets" || kind === "delays" ? "segments" : "moments";
 
 export interface PlannedFault {
@@ -43,6 +45,8 @@ export interface PlannedFault {
   readonly node: NodeId;
   /** The host whose occasions count. */
   readonly timedBy: NodeId;
+  /** The key of a kind of step, if only such steps count as occasions. */
+  readonly step?: string;
   /** The number of the occasion, from 0. */
   readonly occasion: number;
   readonly durationMs: number;
@@ -60,9 +64,12 @@ const stretches = [1, 1, 1, 1, 0.25, 1.5, 3];
 const steps = 4_096;
 
 /** Half of the durations are uniform. The others make short ones as likely as long ones. */
-const drawDurationMs = (draw: PlanDraw, maxMs: number): number => {
-  const scaleMs = draw.chance(0.5) ? maxMs / 2 ** draw.below(12) : maxMs;
-  return Math.ceil((scaleMs * (1 + draw.below(steps))) / steps);
+export const drawDuration = (
+  draw: PlanDraw,
+  { durationMsMax = durationMsMaxDefault }: SystemFaults,
+): Pick<PlannedFault, "durationMs" | "durationMsMax"> => {
+  const scaleMs = draw.chance(0.5) ? durationMsMax / 2 ** draw.below(12) : durationMsMax;
+  return { durationMs: Math.ceil((scaleMs * (1 + draw.below(steps))) / steps), durationMsMax };
 };
 
 /** Each run uses only some kinds of fault, because all at once can hide what one alone would show. */
@@ -90,7 +97,6 @@ export const drawFaults = (
       const occasion = Math.floor(
         (counts[isIdle ? busiest : node]! * draw.pick(stretches) * draw.below(steps)) / steps,
       );
-      const { durationMsMax = durationMsMaxDefault } = budget;
-      return { kind, node, timedBy, occasion, durationMs: drawDurationMs(draw, durationMsMax), durationMsMax, draw };
+      return { kind, node, timedBy, occasion, ...drawDuration(draw, budget), draw };
     });
   });

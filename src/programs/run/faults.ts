@@ -3,8 +3,16 @@ import type { BoxEngine } from "../../tools/simulator/engine/black-box.ts";
 import { damage } from "../disk/damage.ts";
 import type { Connection } from "../network/connection.ts";
 import type { InjectedFault } from "../system.ts";
-import { type FaultKind, faultNames, type Occasions, type PlannedFault, triggerOf } from "./fault-plan.ts";
+import {
+  type FaultKind,
+  faultNames,
+  type Occasions,
+  type PlannedFault,
+  type Trigger,
+  triggerOf,
+} from "./fault-plan.ts";
 import { descriptorsMaxUsual, type Machine } from "./machine.ts";
+import { Steps } from "./steps.ts";
 
 interface Injected {
   readonly kind: FaultKind;
@@ -28,11 +36,16 @@ const secondsText = (ms: number): string => (ms < 1_000 ? `${ms} ms` : `${(ms / 
 export class Faults {
   /** The occasions so far. */
   readonly counted: Occasions;
+  readonly steps: Steps = new Steps();
+  /** The keys of the kinds of step at which a fault has been injected. */
+  readonly stepsHit: Set<string> = new Set();
   readonly #engine: BoxEngine;
   readonly #machines: readonly Machine[];
   readonly #victims: ReadonlySet<NodeId>;
   readonly #plan: readonly PlannedFault[];
   readonly #injected: Injected[] = [];
+  /** The faults whose occasion has come, each with the key of its step, if that has a name. */
+  readonly #spent = new Map<PlannedFault, string | undefined>();
   /** How long a disk stays full if the test doesn't ask for the end of the faults. */
   readonly #lastingMs: number;
   /** Each of these frees such a disk. */
@@ -61,9 +74,7 @@ export class Faults {
   /** The faults that can lose data and whose occasion has not come. A test of durability needs one after its last write. */
   get unspent(): readonly PlannedFault[] {
     if (this.#phase !== "on") return [];
-    return this.#plan.filter(
-      ({ kind, occasion, timedBy }) => losingData.has(kind) && occasion >= this.counted.moments[timedBy]!,
-    );
+    return this.#plan.filter((fault) => losingData.has(fault.kind) && !this.#spent.has(fault));
   }
 
   /** Ends the occasions, and the lasting faults. */
@@ -96,17 +107,24 @@ export class Faults {
     return this.#injected.map(({ kind, host, untilUs }) => ({ kind, host, isOver: untilUs <= this.#engine.nowUs() }));
   }
 
-  #due(trigger: keyof Occasions, node: NodeId): readonly PlannedFault[] {
+  #due(trigger: Trigger, node: NodeId, effect: string | undefined): readonly PlannedFault[] {
     const occasion = this.counted[trigger][node]!++;
-    return this.#plan.filter(
-      (fault) => fault.occasion === occasion && fault.timedBy === node && triggerOf(fault.kind) === trigger,
+    const step = effect === undefined ? undefined : this.steps.count(trigger, node, effect);
+    const due = this.#plan.filter((fault) =>
+      fault.step === undefined
+        ? fault.occasion === occasion && fault.timedBy === node && triggerOf(fault.kind) === trigger
+        : fault.step === step?.key && fault.occasion === step.count - 1 && !this.#spent.has(fault),
     );
+    for (const fault of due) this.#spent.set(fault, step?.key);
+    return due;
   }
 
-  atMoment(node: NodeId): void {
+  /** `change` names the change of a file that follows the moment. */
+  atMoment(node: NodeId, change: string | undefined): void {
     const machine = this.#machines[node]!;
+    const effect = this.steps.passMoment(node, change);
     if (this.#phase !== "on" || (machine.process === null && !machine.hasFinished)) return;
-    for (const fault of this.#due("moments", node)) {
+    for (const fault of this.#due("moments", node, effect)) {
       const hit = (): void => {
         if (this.#phase === "on") this.hit(fault);
       };
@@ -117,13 +135,17 @@ export class Faults {
 
   beforeData(node: NodeId, connection: Connection): void {
     const { peer } = connection;
+    const effect = this.steps.arrives(node, connection);
     if (this.#phase !== "on" || peer === node || !(this.#victims.has(node) || this.#victims.has(peer))) return;
-    const [fault] = this.#due("segments", node);
+    const [fault] = this.#due("segments", node, effect);
     if (fault?.kind === "resets") this.#reset(fault, connection);
     else if (fault !== undefined) this.#stall(fault, connection);
   }
 
-  #note({ kind, node }: PlannedFault, durationMs: number): Injected {
+  #note(fault: PlannedFault, durationMs: number): Injected {
+    const { kind, node } = fault;
+    const step = this.#spent.get(fault);
+    if (step !== undefined) this.stepsHit.add(step);
     const injected = {
       kind,
       host: this.#machines[node]!.name,

@@ -23,7 +23,7 @@ export interface RunSite {
   readonly syncUsMax: number;
   /** Evaluates the program of a new process, which is current. */
   launch(process: SimulatedProcess): void;
-  moment(node: NodeId): void;
+  moment(node: NodeId, change: string | undefined): void;
   leaveOut(what: string): void;
   escape(why: string): void;
   threw(node: NodeId, error: unknown): void;
@@ -67,6 +67,8 @@ export class Machine implements MachineSite {
   #faultText: string | null = null;
   #ended: SimulatedProcess[] = [];
   #output = "";
+  /** The number of characters that the latest process has printed. */
+  #printed = 0;
   #line = "";
 
   constructor(run: RunSite, node: NodeId, host: Host) {
@@ -180,6 +182,7 @@ export class Machine implements MachineSite {
     const pid = 100 + this.#starts;
     const seed = hashWord(this.#seed, this.#starts);
     this.#starts++;
+    this.#printed = 0;
     if (this.#starts > 1) this.#engine.record("recover", this.node, "starts again");
     const { run: file, startup } = this.host;
     const folder = startup?.folder ?? this.#run.folder;
@@ -234,7 +237,14 @@ export class Machine implements MachineSite {
     return this.#output.slice(-outputLengthMax);
   }
 
+  /** What the latest process has printed. */
+  get latestOutput(): string {
+    const { output } = this;
+    return output.slice(Math.max(0, output.length - this.#printed));
+  }
+
   print(text: string): void {
+    this.#printed += text.length;
     this.#output = (this.#output.length > 2 * outputLengthMax ? this.output : this.#output) + text;
     const lines = (this.#line + text).split("\n");
     this.#line = lines.pop()!.slice(-outputLengthMax);
@@ -247,8 +257,8 @@ export class Machine implements MachineSite {
     if (this.isTracing) this.#engine.tell("note", this.node, text, { data });
   }
 
-  moment(): void {
-    this.#run.moment(this.node);
+  moment(change?: string): void {
+    this.#run.moment(this.node, change);
   }
 
   leaveOut(what: string): void {

@@ -26,6 +26,8 @@ export interface TestSite {
   leaveOut(what: string): void;
   /** The test makes a call, or looks at a host. */
   looked(): void;
+  /** The test sends a signal to a program, which may make calls fail. */
+  interfered(): void;
   /** Ends the run, because the test has used the simulator wrongly. */
   misused(error: Error): never;
 }
@@ -77,6 +79,7 @@ const neverStarted = ({ name }: Machine): Error => new Error(`${name} has not be
 const sendSignal = (site: TestSite, machine: Machine, signal: string): void => {
   if (!(signal in constants.signals))
     site.misused(new Error(`there is no signal ${signal}: use a name such as "SIGTERM"`));
+  site.interfered();
   machine.after(0, () => {
     if (machine.process !== null) site.engine.record("note", machine.node, `gets ${signal}`);
     machine.process?.signalFromOutside(signal);
@@ -123,7 +126,7 @@ const awaitRecovery = async (site: TestSite): Promise<void> => {
   while (machines.some((machine) => crashLoops.isRecovering(machine))) {
     const failing = machines.find((machine) => crashLoops.hasFailedSince(machine, untilUs));
     if (failing !== undefined && faults.hasDamaged) return;
-    if (failing !== undefined) throw new Error(`${crashLoopText(failing)}, although all faults are over`);
+    if (failing !== undefined) throw new Error(crashLoopText(failing, "although all faults are over"));
     await pass(site, restartUs);
   }
 };

@@ -19,7 +19,6 @@ import { resetShared } from "../node/shared-objects.ts";
 import { type SimulatedProcess, shutdownUsMax } from "../process/simulated-process.ts";
 import { shortened } from "../shortened.ts";
 import type { Exit, System } from "../system.ts";
-import { type Assertions, watchAssertions } from "./assertions.ts";
 import { Calls, testNode } from "./calls.ts";
 import { CrashLoops } from "./crash-loops.ts";
 import type { FaultKind, PlannedFault } from "./fault-plan.ts";
@@ -36,7 +35,10 @@ export interface SystemPlan extends Pick<System, "faults" | "timeoutMs" | "linea
   readonly hosts: readonly Host[];
   /** Finds the test among the exports of the system's file, which each run evaluates anew. */
   testOf(exports: Namespace): System["test"];
-  readonly assertions?: Assertions | undefined;
+  /** The keys of the kinds of step that get faults. */
+  readonly stepKeys?: ReadonlySet<string>;
+  /** Why a program didn't start in the runs without faults. No further run is worth its cost then. */
+  readonly failureToStart?: string | undefined;
   /** What every verdict has to name as not tried. */
   readonly notTried?: readonly string[];
 }
@@ -57,6 +59,8 @@ export const victimsOf = ({ hosts, faults }: SystemPlan, kind?: FaultKind): read
 
 const startGapUs = 100_000;
 const timeoutMsDefault = 120_000;
+/** How often a test that sleeps gets more time. Otherwise a library's timers could keep a stuck test going forever. */
+const extensionsMax = 8;
 
 /** The headings of the remarks on a test that passes. */
 const headings = {
@@ -87,7 +91,10 @@ export class SystemRun implements BoxRun {
   readonly #traffic: Traffic;
   /** By node, through all starts of a database. */
   readonly #connectionCounts = new Map<NodeId, number>();
-  #remarkOnAssertions: (() => void) | undefined;
+  /** Whether the test has sent a signal to a program. */
+  #hasSignalled = false;
+  /** When the test last made a request, or looked at a host. */
+  #lookedAtUs = 0;
   #escape: string | undefined;
   #idle: string | undefined;
   /** Once the test has ended, only the programs can violate a property. */
@@ -114,10 +121,22 @@ export class SystemRun implements BoxRun {
       leaveOut: site.leaveOut,
       failed: (error) => this.#threw(testNode, error),
       isUndisturbed: () => !this.faults.hasStruck,
+      hasInterfered: () => this.#hasInterfered,
       ended: ({ atUs }) => {
         if (this.faults.lastEndUs >= atUs) this.#remarks.refute(headings.noOverlap);
       },
     });
+    if (plan.failureToStart !== undefined) this.#undecided(plan.failureToStart);
+  }
+
+  get #hasInterfered(): boolean {
+    return this.#hasSignalled || this.#machines.some(({ host, starts }) => host.manual === true && starts === 0);
+  }
+
+  /** Why a program has failed at each of at least `startsMin` starts, although nothing has disturbed it. */
+  failureToStart(startsMin?: number): string | undefined {
+    if (this.faults.hasStruck || this.#hasInterfered) return undefined;
+    return this.#machines.flatMap((machine) => this.#crashLoops.failureToStart(machine, startsMin) ?? [])[0];
   }
 
   #site(): RunSite {
@@ -139,6 +158,7 @@ export class SystemRun implements BoxRun {
       stacks: [],
       wrote: (node, connection, bytes) => {
         if (node === testNode) this.#looked();
+        this.faults.steps.wrote(node, connection, bytes);
         this.#traffic.wrote(connection, bytes, node === testNode && this.#calls.pending.size === 0);
       },
       beforeData: (node, connection) => this.faults.beforeData(node, connection),
@@ -148,7 +168,7 @@ export class SystemRun implements BoxRun {
       folder: dirname(hosts[testNode]!.run),
       syncUsMax: setting(2, [1_000, 1_000, 5_000, 30_000]),
       launch: (process) => this.#launch(process),
-      moment: (node) => this.faults.atMoment(node),
+      moment: (node, change) => this.faults.atMoment(node, change),
       leaveOut: (what) => this.#notTried.add(what),
       escape: (why) => this.#undecided(why),
       threw: (node, error) => this.#threw(node, error, "has an uncaught exception"),
@@ -160,9 +180,12 @@ export class SystemRun implements BoxRun {
     const why = this.isOver ? this.#escape : "a run reached the limit on events before its end: shorten the test";
     const outcomes = this.#crashLoops.addTo(this.#calls.outcomes, this.#machines, this.faults.hasStruck);
     if (this.faults.hasStruck) this.#remarks.refute(headings.noFault);
+    const { stepKeys } = this.#plan;
     const summary = {
       calls: this.#traffic.finish().reduce(withTally, this.#calls.tallies),
       remarks: this.#remarks.all,
+      warnings: this.#calls.warnings,
+      steps: stepKeys && { count: stepKeys.size, hit: [...this.faults.stepsHit].filter((key) => stepKeys.has(key)) },
     };
     const logs = this.#plan.hosts.flatMap(({ name, database }) =>
       database ? failureText(name, database, "may be the cause") : [],
@@ -174,6 +197,7 @@ export class SystemRun implements BoxRun {
       ...outcomes,
       notTried: [...this.#notTried],
       summary,
+      faults: this.faults.list.length,
     };
   }
 
@@ -215,9 +239,7 @@ export class SystemRun implements BoxRun {
     const { database } = this.#plan.hosts[process.machine.node]!;
     if (database !== undefined) return this.#launchDatabase(process, database);
     const isTest = process.machine.node === testNode;
-    const { assertions } = this.#plan;
     if (isTest) this.#watchTime(process);
-    if (isTest) this.#remarkOnAssertions = assertions && watchAssertions(assertions, this.#remarks);
     modules().start((exports) => {
       if (isTest) void this.#test(process, exports);
     });
@@ -238,6 +260,9 @@ export class SystemRun implements BoxRun {
         recoveryUsMax: (Math.max(timeoutMsDefault, this.#timeoutMs) / 4) * 1_000,
         leaveOut: (what: string) => this.#notTried.add(what),
         looked: () => this.#looked(),
+        interfered: () => {
+          this.#hasSignalled = true;
+        },
         waits: 0,
         machines: this.#machines,
         faults: this.faults,
@@ -252,8 +277,6 @@ export class SystemRun implements BoxRun {
       // Node reports an unhandled rejection only once the microtasks have run out.
       do await Promise.all(calls.pending.values()).then(() => new Promise((done) => setImmediate(done)));
       while (calls.pending.size > 0);
-      // One hold is that of `#watchTime`. A failed call often leaves others behind, such as the timer of a retry.
-      if (test.loop.holds > 1 && !calls.hasFailed) this.#remarks.add(headings.pending, "a request or timer of its own");
       if (Number(test.events.exitCode ?? 0) !== 0) throw new Error(`process.exitCode is ${test.events.exitCode}`);
     } catch (error) {
       return this.#threw(testNode, error);
@@ -282,7 +305,6 @@ export class SystemRun implements BoxRun {
     this.#idle = this.#calls.idleText;
     if (this.#idle !== undefined) return;
     this.#engine.observe(event, testNode, "passed", []);
-    this.#remarkOnAssertions?.();
     const [printed] = /\b(?:Assertion failed|AssertionError).*/.exec(this.#machines[testNode]!.output) ?? [];
     if (printed !== undefined) this.#remarks.add(headings.printed, "", shortened(printed));
     this.#traffic.passed(this.#machines.flatMap(({ node, name }) => (node === testNode ? [] : name)));
@@ -291,7 +313,14 @@ export class SystemRun implements BoxRun {
   }
 
   #looked(): void {
+    this.#lookedAtUs = this.#engine.nowUs();
     if (this.#calls.isHealed) this.#remarks.refute(headings.noCheck);
+  }
+
+  /** Whether the test waits for a timer, and doesn't poll. One hold of its loop is that of `#watchTime`. */
+  #sleeps({ loop }: SimulatedProcess): boolean {
+    const pollUsMax = Math.min(10_000_000, (this.#timeoutMs * 1_000) / 2);
+    return loop.holds > 1 && Number.isFinite(loop.nextUs) && loop.nextUs - this.#lookedAtUs > pollUsMax;
   }
 
   /** Keeps the test's process alive, and ends the run if a call or the test takes too long. */
@@ -300,11 +329,16 @@ export class SystemRun implements BoxRun {
     const calls = this.#calls;
     test.loop.holds++;
     calls.noteActivity();
+    let extensions = 0;
     const check = (): void => {
       const [oldest] = calls.pending.keys();
-      const leftUs =
-        Math.max(oldest?.atUs ?? calls.activeAtUs, this.faults.lastEndUs) + timeoutMs * 1_000 - this.#engine.nowUs();
+      const nowUs = this.#engine.nowUs();
+      const leftUs = Math.max(oldest?.atUs ?? calls.activeAtUs, this.faults.lastEndUs) + timeoutMs * 1_000 - nowUs;
       if (leftUs > 0) return void this.#machines[testNode]!.after(Math.ceil(leftUs), check);
+      if (oldest === undefined && this.#sleeps(test) && extensions++ < extensionsMax) {
+        calls.noteActivity(Math.max(0, test.loop.nextUs - nowUs));
+        return check();
+      }
       const within = `within ${timeoutMs / 1_000} s (timeoutMs)`;
       if (oldest === undefined) this.#violate("calls", testNode, `the test neither ends nor makes a call ${within}`);
       else
@@ -331,6 +365,8 @@ export class SystemRun implements BoxRun {
     if (node !== testNode && exit.code !== null && !machine.isHeldDown && !this.isOver)
       this.#remarks.add(headings.exits, `${machine.name} (code ${exit.code})`);
     this.#crashLoops.exited(machine, exit, lifeUs, this.faults.hasStruck);
+    const failure = this.failureToStart();
+    if (failure !== undefined) this.#undecided(failure);
     for (const done of this.#exitWaiters.get(node) ?? []) done(exit);
     this.#exitWaiters.delete(node);
   }

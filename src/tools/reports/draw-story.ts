@@ -104,13 +104,23 @@ const subjectOf = (event: TraceEvent): string => {
   );
 };
 
-/** The rows of messages between programs that are repetitions, apart from their bodies, and have no remark. */
+/** Output often has a time or a counter. */
+const withoutNumbers = (text: string): string => text.replace(/\d+/g, "");
+
+/** Rows are of one sort if they differ only in their bodies, and in the numbers of their output. */
+const sortOfRow = ({ event, remarks }: Row): string => {
+  const sort = event.kind === "note" ? withoutNumbers(sortOf(event)) : sortOf(event);
+  const said = remarks.map((text) => (text.startsWith(storyMarks.output) ? withoutNumbers(text) : text));
+  return [event.peer, event.node, sort, ...said].join(" ");
+};
+
+/** The repetitions among the messages between programs, and among their lines of output. */
 const routineOf = (rows: readonly Row[], test: number | undefined): readonly Row[] => {
-  const messages = rows.filter(
-    ({ event: { kind, node, peer } }) => kind === "deliver" && node !== test && peer !== test,
+  const candidates = rows.filter(
+    ({ event: { kind, node, peer, name } }) =>
+      (kind === "deliver" || name?.startsWith(storyMarks.output)) && node !== test && peer !== test,
   );
-  const repeated = repetitionsIn(messages, ({ event }) => `${event.peer} ${event.node} ${sortOf(event)}`);
-  return [...repeated.keys()].filter(({ remarks }) => remarks.length === 0);
+  return [...repetitionsIn(candidates, sortOfRow).keys()];
 };
 
 /** The repetitions in crash loops: a program starts again, and fails as it did before. Any other end breaks the loop. */
@@ -167,7 +177,7 @@ const foldsOf = (rows: readonly Row[], marked: ReadonlySet<EventId>, rowsMax: nu
     if (storyFactsOf(row.event).isDiskCall && row.remarks.length === 0 && !nearFaults.has(row))
       fold(row, "of calls on disks");
   for (const row of crashLoopsOf(rows)) fold(row, "of further failed starts");
-  // Up to half of the room is for the latest faults, then for what is near them, and the rest for the latest rows.
+  // Up to half of the room is for the latest faults, and for what is near them.
   const left = rows.filter((row) => !folds.has(row));
   const faults = left.filter(({ event }) => isFault(event));
   const near = left.filter((row) => nearFaults.has(row) && !isFault(row.event));
@@ -175,7 +185,9 @@ const foldsOf = (rows: readonly Row[], marked: ReadonlySet<EventId>, rowsMax: nu
     ...left.filter(({ event }) => marked.has(event.id)),
     ...[...near, ...faults].slice(-rowsMax / 2),
   ]);
-  const chosen = rowsThatFit(left, kept, rowsMax);
+  const repeated = repetitionsIn(rows, sortOfRow);
+  const weightOf = (row: Row): number => Number(row.event.kind === "call" || !repeated.has(row));
+  const chosen = rowsThatFit(left, kept, rowsMax, weightOf);
   for (const row of left) if (!chosen.has(row)) fold(row, noRoom);
   return folds;
 };

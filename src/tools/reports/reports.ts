@@ -44,6 +44,8 @@ export interface RunReport {
   readonly wereShrinkStepsSpent?: true;
   /** The events of all simulated runs. */
   readonly events?: number;
+  /** The time limit ended a random search. */
+  readonly isTimeUp?: true;
   /** The number of runs that were requested, if the time limit ended the search early. */
   readonly runsWanted?: number;
   /** The run of a replay string, which may never have been shrunk. */

@@ -163,7 +163,8 @@ export const searchRuns = (
     title: loaded.scenario.title,
     ...(bug === undefined ? {} : { bug: bugReportOf(bug) }),
   };
-  const clock = new SearchClock(pulse, task.seconds, shrinkTimeOf(task.shrinkSeconds));
+  const overtime = known.isOfPrograms === true ? task.overtime : undefined;
+  const clock = new SearchClock(pulse, task.seconds, shrinkTimeOf(task.shrinkSeconds), overtime);
   const options: RandomSearchOptions = {
     ...clock.options(),
     shrinkStepsMax: task.shrinkSteps ?? shrinkStepsDefault,
@@ -195,14 +196,14 @@ export const searchRuns = (
   const tells = tellsStory !== false && report.verdicts.every(({ verdict }) => verdict === "holds");
   const storyName = tellsStory === true ? undefined : tellsStory || undefined;
   const { seconds } = clock;
+  const isTimeUp = !result.complete && !clock.stopped && !task.exhaustive;
   const story = tells ? storyOf(loaded, task, storyName) : undefined;
   return {
     ...head,
     ...withUnshrunkReplays(report, known),
     seconds,
-    ...(result.complete || clock.stopped || task.exhaustive || task.runs === undefined
-      ? {}
-      : { runsWanted: task.runs }),
+    ...(isTimeUp && { isTimeUp }),
+    ...(isTimeUp && task.runs !== undefined && { runsWanted: task.runs }),
     ...(clock.wasShrinkingCut ? { wasShrinkingCut: true } : {}),
     trace: task.trace && adversary?.wins === true ? writeTrace(found!.trace) : traceText(prepared, result, task, bug),
     story,

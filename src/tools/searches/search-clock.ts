@@ -11,6 +11,7 @@ import {
   pulseStop,
   pulseViolated,
 } from "./pulse.ts";
+import type { Overtime } from "./search-task.ts";
 
 declare const performance: { now(): number };
 
@@ -39,6 +40,7 @@ export class SearchClock {
   readonly #startedAt = now();
   readonly #deadline: number;
   readonly #shrinkTime: ShrinkTime;
+  readonly #overtime: Overtime | undefined;
   readonly #shrunk = new Set<string>();
   #runsEndedAt = 0;
   /** Whether any run or state was searched. */
@@ -46,7 +48,13 @@ export class SearchClock {
   /** Whether the time limit or a signal ended the shrinking of some violation. */
   wasShrinkingCut = false;
 
-  constructor(pulse: Int32Array, seconds: number | undefined, shrinkTime: ShrinkTime = shrinkTimeOf()) {
+  constructor(
+    pulse: Int32Array,
+    seconds: number | undefined,
+    shrinkTime: ShrinkTime = shrinkTimeOf(),
+    overtime?: Overtime,
+  ) {
+    this.#overtime = overtime;
     this.#pulse = pulse;
     this.#shrinkTime = shrinkTime;
     this.#deadline = seconds === undefined ? Number.POSITIVE_INFINITY : this.#startedAt + seconds * 1_000;
@@ -73,7 +81,12 @@ export class SearchClock {
   /** Whether the search was asked to end, or its time is up. */
   get isOver(): boolean {
     this.beat();
-    return this.stopped || now() > this.#deadline;
+    return this.stopped || (now() > this.#deadline && !this.#isInOvertime);
+  }
+
+  get #isInOvertime(): boolean {
+    const { runs = 0, seconds = 0 } = this.#overtime ?? {};
+    return Atomics.load(this.#pulse, pulseRuns) < runs && this.seconds <= seconds;
   }
 
   /** Reports progress: a step has ended. */

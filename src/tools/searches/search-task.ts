@@ -34,6 +34,8 @@ export interface RunTask extends Common {
   /** Absent: as many as the time allows. */
   readonly runs?: number | undefined;
   readonly seconds?: number | undefined;
+  /** A search of programs with fewer runs than these after `seconds` goes on, until either limit. */
+  readonly overtime?: Overtime | undefined;
   /** The steps of processes for shrinking all violations. Default: `shrinkStepsDefault`. */
   readonly shrinkSteps?: number | undefined;
   /** A backstop for shrinking, in case steps are very slow. Default: `shrinkSecondsDefault`. */
@@ -58,6 +60,12 @@ export interface RunTask extends Common {
   readonly processes?: ProcessOptions | undefined;
   /** Added by `search` for `processes`. */
   readonly site?: ProcessSite;
+}
+
+export interface Overtime {
+  readonly runs: number;
+  /** Counted from the start of the search. */
+  readonly seconds: number;
 }
 
 export interface ProcessOptions {

@@ -67,7 +67,7 @@ const replayOf = (task: RunTask | ReplayTask, note: SearchNote, runs: number, ph
     model: note.model,
     parameters: note.parameters,
     // A scenario without rounds ignores the edit that asks for them.
-    source: sourceAt(task.seed, runs, true),
+    source: sourceAt(task.seed, runs, note.isOfPrograms === true ? "sweep" : "by round"),
     property: thrownId,
   });
 };
@@ -211,7 +211,7 @@ export const lostCell = (
           code: task.code,
           model: task.model,
           parameters: task.set,
-          source: sourceAt(1, seed - 1, true),
+          source: sourceAt(1, seed - 1, "by round"),
           property: thrownId,
         })
       : undefined,

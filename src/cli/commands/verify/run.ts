@@ -12,8 +12,9 @@ import type { Settings } from "../../../tools/reports/reference-models.ts";
 import type { RunReport } from "../../../tools/reports/reports.ts";
 import { type Shard, seedsOf } from "../../../tools/reports/shards/shard.ts";
 import { wrapText } from "../../../tools/reports/text/terminal-text.ts";
+import { strictly } from "../../../tools/reports/warnings.ts";
 import { shrinkSecondsDefault, shrinkStepsDefault } from "../../../tools/searches/search-clock.ts";
-import type { RunTask, ScenarioReference } from "../../../tools/searches/search-task.ts";
+import type { Overtime, RunTask, ScenarioReference } from "../../../tools/searches/search-task.ts";
 import { runsToCover } from "../../../tools/simulator/campaign/fault-coverage.ts";
 import type { Scenario } from "../../../tools/simulator/index.ts";
 import { dialDefinitions, dialNames } from "../../../tools/simulator/scenario/settings.ts";
@@ -58,6 +59,7 @@ export interface RunFlags {
   readonly trace?: string;
   readonly upgradeFrom?: string;
   readonly saveTest?: string;
+  readonly strict?: boolean;
   readonly json?: boolean;
   readonly workers?: number;
   readonly shard?: Shard;
@@ -73,6 +75,8 @@ export interface RunFlags {
 
 const runsDefault = 1_000;
 const secondsDefault = 10;
+/** A run of a whole application can take a second. */
+const overtime: Overtime = { runs: 200, seconds: 120 };
 const secondsExhaustiveDefault = 60;
 /**
  * Searches for a known bug get larger limits: some bugs take long to find, and the search ends soon after it finds one.
@@ -85,12 +89,20 @@ const newRunsSeconds = 15;
 const secondsOnProcesses = 180;
 
 /** Defaults to 1,000 runs or 10 s. If only one bound is given, the other does not apply. */
-const boundsOf = ({ runs, seconds, exhaustive, bug, processes }: RunFlags): Pick<RunTask, "runs" | "seconds"> => {
+const boundsOf = ({
+  runs,
+  seconds,
+  exhaustive,
+  bug,
+  processes,
+}: RunFlags): Pick<RunTask, "runs" | "seconds" | "overtime"> => {
   if (runs !== undefined || seconds !== undefined) return { runs, seconds };
   if (processes === true)
     return { runs: bug === undefined ? runsOnProcesses : runsForBugOnProcesses, seconds: secondsOnProcesses };
   if (bug !== undefined && exhaustive !== true) return { runs: runsForBug, seconds: secondsForBug };
-  return exhaustive === true ? { seconds: secondsExhaustiveDefault } : { runs: runsDefault, seconds: secondsDefault };
+  return exhaustive === true
+    ? { seconds: secondsExhaustiveDefault }
+    : { runs: runsDefault, seconds: secondsDefault, overtime };
 };
 
 const changeOf = ({ network, nodes, timing }: RunFlags): Partial<SystemModel> =>
@@ -184,9 +196,11 @@ export const run = async (text: string, flags: RunFlags): Promise<number> => {
     flags.shard &&
     (await (await import("../../search/describe-reference.ts")).describeReference(scenario, {}, flags.stepSeconds));
   const file = scenario.kind === "file" ? fileArguments(text, flags) : undefined;
-  const { report, interrupted, loaded } = await watchLoadedCode(() =>
+  const searched = await watchLoadedCode(() =>
     search(taskOf(scenario, flags), stepSecondsFor(scenario, flags.stepSeconds), file),
   );
+  const { interrupted, loaded } = searched;
+  const report = flags.strict === true ? strictly(searched.report) : searched.report;
   if (flags.saveTest !== undefined) saveTest(report, flags.saveTest);
   if (flags.processes === true) return finishOnProcesses(report, interrupted, flags);
   const campaign = described && campaignOf(described.replayId, report, flags);
@@ -244,7 +258,12 @@ export const declareRun = (command: Command, finish: Finish): void => {
     .addOption(modelOption("timing", "the timing model", timingModels))
     .addOption(new Option("--seed <N>", "the first seed").argParser(wholeNumber(0, seedMax)).default(1))
     .addOption(new Option("--runs <N>", "number of runs (default: 1000)").argParser(wholeNumber(1, runsOptionMax)))
-    .addOption(new Option("--seconds <N>", "time limit (default: 10; exhaustive: 60)").argParser(secondsOption))
+    .addOption(
+      new Option(
+        "--seconds <N>",
+        "time limit (default: 10, or 120 until programs have had 200 runs; exhaustive: 60)",
+      ).argParser(secondsOption),
+    )
     .addOption(shrinkStepsOption())
     .addOption(shrinkSecondsOption())
     .addOption(setOption())
@@ -275,6 +294,7 @@ export const declareRun = (command: Command, finish: Finish): void => {
       "--save-test <FILE>",
       "save a violation of a safety property as named steps, for a test that calls runSaved",
     )
+    .option("--strict", "if there is a warning, the verdict is undecided")
     .addOption(workersOption())
     .addOption(shardOption().conflicts("exhaustive"))
     .addOption(junitOption())

@@ -1,6 +1,7 @@
 // The open files of a process, and the system calls on them.
 import { Buffer } from "node:buffer";
 import { constants } from "node:fs";
+import { basename } from "node:path";
 import { grouped } from "../../../model/text/numbers.ts";
 import { pageBytes } from "../../disk/file-contents.ts";
 import type { FileSystem } from "../../disk/file-system.ts";
@@ -69,7 +70,7 @@ export const inodeAt = (path: PathLike, followsLast = true): Inode =>
 export const create = ({ directory, name, inode: known }: Place, inode: Inode): void => {
   const process = running();
   if (known !== undefined) fail("EEXIST");
-  process.moment();
+  process.moment(`create ${name}`);
   if (inode.kind === "directory" && process.files.freePages === 0) fail("ENOSPC");
   process.files.rename([directory, name, inode]);
 };
@@ -77,7 +78,7 @@ export const create = ({ directory, name, inode: known }: Place, inode: Inode): 
 const isWritable = (flags: number): boolean => (flags & (O_WRONLY | O_RDWR)) !== 0;
 
 const resize = (files: FileSystem, file: FileInode, size: number): void => {
-  running().moment();
+  running().moment("truncate");
   files.change(file, (contents) => contents.truncate(size));
 };
 
@@ -137,8 +138,8 @@ export const close = (fd: number): void =>
   });
 
 export const sync = (fd: number): void =>
-  withFile("fsync", fd, ({ files, inode }) => {
-    running().moment();
+  withFile("fsync", fd, ({ files, inode, path }) => {
+    running().moment(`sync ${basename(path)}`);
     files.sync(inode);
   });
 
@@ -180,7 +181,7 @@ const writePages = ({ files, path }: OpenFile, inode: FileInode, bytes: Uint8Arr
     files.change(inode, (contents) => contents.write(bytes.subarray(from, to), at + from, files.freePages));
   let count = writePart(0, cut);
   if (count === cut && cut < bytes.length) {
-    process.machine.moment();
+    process.machine.moment(`finish ${basename(path)}`);
     if (process.isAlive) count += writePart(cut, bytes.length);
   }
   if (count > 0 && count < bytes.length) {
@@ -199,7 +200,7 @@ export const write = (fd: number, bytes: Uint8Array, position: Position): number
     if (inode.kind === "device") return bytes.length;
     if (inode.kind !== "file" || !isWritable(flags)) return fail("EBADF");
     if (bytes.length === 0) return 0;
-    running().moment();
+    running().moment(`write ${basename(file.path)}`);
     const at = (flags & O_APPEND) !== 0 ? sizeOf(inode) : (offsetOf(position) ?? file.position);
     const count = writePages(file, inode, bytes, at);
     if (count === 0) fail("ENOSPC");

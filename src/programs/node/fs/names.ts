@@ -94,7 +94,7 @@ const remove = (path: PathLike, check: (inode: Inode) => void): void => {
   const { directory, name, inode } = placeAt(path, false);
   check(inode ?? fail("ENOENT"));
   if (/(?:^|\/)\.$/.test(pathText(path))) fail("EINVAL");
-  running().moment();
+  running().moment(`remove ${name}`);
   running().files.rename([directory, name, undefined]);
 };
 
@@ -118,7 +118,7 @@ const rename: NodeFunction = (path, dest) =>
     if (to.path.startsWith(`${from.path}/`)) fail("EINVAL");
     if (inode.kind === "directory" && to.inode !== undefined) checkEmpty(to.inode);
     else if (to.inode?.kind === "directory") fail("EISDIR");
-    running().moment();
+    running().moment(`rename ${to.name}`);
     running().files.rename([to.directory, to.name, inode], [from.directory, from.name, undefined]);
   });
 

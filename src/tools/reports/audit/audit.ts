@@ -7,8 +7,7 @@ import type { Verdict } from "../../checkers/index.ts";
 import { predicateOf } from "../../checkers/properties/invariant.ts";
 import { isOwn } from "../../checkers/properties/own-property.ts";
 import { undecided } from "../../checkers/properties/verdict.ts";
-import { sourceAt } from "../../simulator/campaign/run-sources.ts";
-import { searchesByRound } from "../../simulator/faults/rounds/round-runs.ts";
+import { sourceAt, strategyOf } from "../../simulator/campaign/run-sources.ts";
 import { type Prepared, type RunOptions, runOnce } from "../../simulator/index.ts";
 import { type Counts, changeKey, type Occurrences, sumOf } from "../../simulator/occurrences/occurrences.ts";
 import { trials } from "./failure-probe.ts";
@@ -48,7 +47,7 @@ const runSample = (prepared: Prepared, audits: readonly PropertyAudit[], sample:
   const words = new Set<string>();
   for (let at = 0, events = 0; at < Math.min(runs, runsMax) && events < eventsMax; at++) {
     if (!trace && audits.every(({ isOver }) => isOver)) break;
-    const result = runOnce(watched, sourceAt(seed, at, searchesByRound(prepared)), options);
+    const result = runOnce(watched, sourceAt(seed, at, strategyOf(prepared)), options);
     for (const word of result.trace === null ? [] : genuineWordsIn(result.trace)) words.add(word);
     events += result.events;
     beat?.();

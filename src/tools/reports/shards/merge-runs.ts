@@ -62,6 +62,7 @@ export const mergeRuns = (reports: readonly RunReport[]): RunReport => {
     ),
     ...(reports.some(({ wasShrinkingCut }) => wasShrinkingCut) && { wasShrinkingCut: true }),
     ...(reports.some(({ wereShrinkStepsSpent }) => wereShrinkStepsSpent) && { wereShrinkStepsSpent: true }),
+    ...(reports.some(({ isTimeUp }) => isTimeUp) && { isTimeUp: true }),
     struck: [...struck],
     occurrences: reports[0]!.occurrences && sumOf(reports.map(({ occurrences }) => occurrences)),
     summary: reports[0]!.summary && joinSummaries(reports.map(({ summary }) => summary)),

@@ -6,6 +6,7 @@ import { sentenceOf } from "../../trace/index.ts";
 import { type DrawnViolation, isOfUpgrade } from "../draw-violation.ts";
 import { missesBug, outcomeOf } from "../outcome.ts";
 import { hashUnknown, type RunReport } from "../reports.ts";
+import { warningsOf } from "../warnings.ts";
 import { bugText, missedBugText } from "./bug-text.ts";
 import { occurrenceLines, occurrencesJson } from "./occurrences-text.ts";
 import { processesCaveats, processesEffort } from "./processes-text.ts";
@@ -42,6 +43,11 @@ const windowText = ({ windowMs }: RunReport): string => {
   return `Faults ended after ${min === max ? min : `${min} to ${max}`} virtual ms; --set windowMs=N changes that.`;
 };
 
+const stepsText = ({ summary, isReplay }: RunReport): string => {
+  const { count = 0, hit = [] } = summary?.steps ?? {};
+  return count === 0 || isReplay ? "" : `Faults hit ${grouped(hit.length)} of ${counted(count, "kind")} of step.`;
+};
+
 /** Runs, time, hash; the injected faults, and when they ended. */
 export const effortOf = (report: RunReport, { paint, width, ascii }: Terminal): string => {
   const { runs, seed, seconds, hash, exhaustive, neverFaulty = [] } = report;
@@ -53,7 +59,7 @@ export const effortOf = (report: RunReport, { paint, width, ascii }: Terminal): 
   const injected =
     faults === "" ? "" : `Injected faults: ${ascii ? faults.replaceAll("·", ",").replaceAll("×", "x") : faults}`;
   const spared = neverFaulty.length === 0 ? "" : `Never faulty: ${escapeControls(neverFaulty.join(", "))}.`;
-  const lines = [effort, injected, spared, windowText(report)].filter((line) => line !== "");
+  const lines = [effort, injected, stepsText(report), spared, windowText(report)].filter((line) => line !== "");
   return paint(lines.map((line) => wrapText(line, width)).join("\n"), "dim");
 };
 
@@ -160,7 +166,7 @@ export const happenedIn = (report: RunReport): readonly string[] =>
 const verdictsText = (report: RunReport, terminal: Terminal): string => {
   const { verdicts, isOfPrograms } = report;
   if (isOfPrograms !== true)
-    return verdictLines(verdictsShown(report), terminal, wasShrunk(report), happenedIn(report));
+    return verdictLines(verdictsShown(report), terminal, wasShrunk(report), happenedIn(report), warningsOf(report));
   const brief = verdicts.map(({ clause, ...verdict }, at): Verdict => {
     const repeatsCases = [verdicts[at - 1], verdict].every(
       (one) => one?.verdict === "holds" && one.exercised === verdict.exercised,
@@ -172,7 +178,7 @@ const verdictsText = (report: RunReport, terminal: Terminal): string => {
       ...(clause !== undefined && !isExplainedLater && { clause }),
     };
   });
-  return verdictLines(brief, terminal, wasShrunk(report), happenedIn(report));
+  return verdictLines(brief, terminal, wasShrunk(report), happenedIn(report), warningsOf(report));
 };
 
 /** The report as text. */
@@ -255,6 +261,7 @@ export const reportJson = ({
     ? {}
     : { adversary: { text: adversary.text, replay: adversary.replay, hash: adversary.hash } }),
   ...(summary === undefined ? {} : { calls: summary.calls, remarks: remarkTexts(summary) }),
+  ...(summary?.steps && { stepKinds: { all: summary.steps.count, hit: summary.steps.hit.length } }),
   verdicts: verdicts.map(({ property, kind, verdict, strength, exercised, clause, notTried, adversaryIn, replay }) => ({
     property,
     kind,

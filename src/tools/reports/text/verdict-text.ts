@@ -56,7 +56,7 @@ const verdictText = (verdict: Verdict, terminal: Terminal, common: ReadonlySet<s
   const isUndecided = outcome === "unknown" && (clause !== noPremiseClause || strength.by === "budget");
   const isExplained = (isUndrawn || isUndecided) && clause !== undefined;
   const notes = [
-    ...(isExplained ? [clause] : []),
+    ...(isExplained ? clause.split("\n") : []),
     ...(notTried === undefined || common.has(notTried) ? [] : [`Not tried: ${notTried}`]),
     ...(adversaryIn === undefined
       ? []
@@ -76,12 +76,16 @@ const commonlyUntried = (verdicts: readonly Verdict[]): ReadonlySet<string> => {
 const happenedText = (text: string, { width, ascii }: Terminal): string =>
   `  ${wrapText(ascii ? text.replaceAll("×", "x") : text, width, " ".repeat(indent)).trimStart()}`;
 
-/** A paragraph for each property, and right under them the sentences of `happened`. */
+const warningText = (text: string, { width, paint }: Terminal): string =>
+  `  ${paint("!", "yellow", "bold")} ${paint(wrapText(`Warning: ${text}`, width, " ".repeat(indent)).trimStart(), "yellow")}`;
+
+/** A paragraph for each property, and right under them the warnings and the sentences of `happened`. */
 export const verdictLines = (
   verdicts: readonly Verdict[],
   terminal: Terminal,
   areMinimal = true,
   happened: readonly string[] = [],
+  warnings: readonly string[] = [],
 ): string => {
   const common = commonlyUntried(verdicts);
   const notes = [...common].map((text) => {
@@ -91,6 +95,7 @@ export const verdictLines = (
   });
   return [
     ...verdicts.map((verdict) => verdictText(verdict, terminal, common, areMinimal)),
+    ...warnings.map((text) => warningText(text, terminal)),
     ...happened.map((text) => happenedText(text, terminal)),
     ...notes,
   ].join("\n");

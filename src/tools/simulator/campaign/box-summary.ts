@@ -22,11 +22,26 @@ export interface Remark {
   readonly item: string | null;
 }
 
+/** A doubt about a "holds" that one run is enough to raise. Of those with the same key, the first stays. */
+export interface Warning {
+  readonly key: string;
+  readonly text: string;
+}
+
+/** The kinds of step that faults can hit, and the keys of those that they have hit. */
+export interface StepCoverage {
+  readonly count: number;
+  readonly hit: readonly string[];
+}
+
 export interface BoxSummary {
   readonly calls: readonly CallTally[];
   readonly remarks: readonly Remark[];
+  readonly warnings?: readonly Warning[];
+  readonly steps?: StepCoverage | undefined;
 }
 
+const warningsMax = 4;
 const namesMax = 8;
 /** Each kind has its own limit, so that many values can't crowd out a rare error. */
 const outcomesMax = { status: 8, value: 3, error: 16 } as const;
@@ -63,6 +78,12 @@ export const withTally = (calls: readonly CallTally[], { name, outcomes }: CallT
   return hasRoom ? [...calls, { name, outcomes }] : withTally(calls, { name: otherCalls, outcomes });
 };
 
+export const withWarning = (warnings: readonly Warning[], added: Warning): readonly Warning[] =>
+  warnings.length >= warningsMax || warnings.some(({ key }) => key === added.key) ? warnings : [...warnings, added];
+
+const joinSteps = (all: readonly StepCoverage[]): StepCoverage | undefined =>
+  all[0] && { count: all[0].count, hit: [...new Set(all.flatMap(({ hit }) => hit))] };
+
 /** Collects remarks. A refuted one stays refuted. */
 export class Remarks {
   readonly #byHeading = new Map<string, Map<string, string | null>>();
@@ -88,5 +109,10 @@ export const joinSummaries = (summaries: readonly (BoxSummary | undefined)[]): B
   const known = summaries.filter((summary) => summary !== undefined);
   const remarks = new Remarks();
   for (const { heading, key, item } of known.flatMap((summary) => summary.remarks)) remarks.add(heading, key, item);
-  return { calls: known.flatMap(({ calls }) => calls).reduce(withTally, []), remarks: remarks.all };
+  return {
+    calls: known.flatMap(({ calls }) => calls).reduce(withTally, []),
+    remarks: remarks.all,
+    warnings: known.flatMap(({ warnings = [] }) => warnings).reduce(withWarning, []),
+    steps: joinSteps(known.flatMap(({ steps }) => steps ?? [])),
+  };
 };

@@ -4,7 +4,6 @@ import type { AnyProperty, Parameters, Verdict } from "../../checkers/index.ts";
 import { blackBoxesOf } from "../engine/black-box.ts";
 import { runOnce } from "../engine/run.ts";
 import type { RunResult, RunSource } from "../engine/run-input.ts";
-import { searchesByRound } from "../faults/rounds/round-runs.ts";
 import { expectedIn } from "../occurrences/expected.ts";
 import type { Occurrences } from "../occurrences/occurrences.ts";
 import { unlessUnchanged } from "../occurrences/state-changes.ts";
@@ -16,7 +15,7 @@ import { implicitProperties, verdictOn } from "./campaign-verdict.ts";
 import { type Enumeration, runExhaustively } from "./exhaustive-runs.ts";
 import { coveringEdits, runsToCover } from "./fault-coverage.ts";
 import { withKnownCounterexample } from "./known-counterexample.ts";
-import { sourceAt } from "./run-sources.ts";
+import { sourceAt, strategyOf } from "./run-sources.ts";
 import type { Counterexample } from "./shrink.ts";
 import { shrinkViolations } from "./shrink-violations.ts";
 import { canStop, type StopRule } from "./stop-rule.ts";
@@ -71,7 +70,7 @@ export const runAhead = (prepared: Prepared, options: CampaignOptions, at: numbe
     isIndependent = false;
     return "broken";
   };
-  const source = sourceAt(options.seed ?? 1, at, searchesByRound(prepared));
+  const source = sourceAt(options.seed ?? 1, at, strategyOf(prepared));
   const result = runOnce(prepared, source, { ...options, stopAtViolation: stopCondition(options), whenOwed });
   return isIndependent ? result : undefined;
 };
@@ -88,7 +87,7 @@ const runSeeds = (
     if (at > 0 && options.expired?.() === true) return false;
     const edits = coveringEdits(at, totals, prepared);
     const source: RunSource =
-      edits.length > 0 ? { kind: "seed", seed: first + at, edits } : sourceAt(first, at, searchesByRound(prepared));
+      edits.length > 0 ? { kind: "seed", seed: first + at, edits } : sourceAt(first, at, strategyOf(prepared));
     const result = options.computed?.(at) ?? runOnce(prepared, source, options);
     const again = (): RunResult => runOnce(prepared, source, options);
     totals.add(source, blackBoxesOf(prepared.setup)?.admit(totals, result, again, first + at) ?? result);

@@ -1,8 +1,8 @@
 import { type Decision, type Edit, edited, following, recording, seeded } from "../../../model/index.ts";
-import { blackBoxesOf } from "../engine/black-box.ts";
+import { blackBoxesOf, boxEventsMax } from "../engine/black-box.ts";
 import type { Violation } from "../engine/recorder.ts";
 import { type RunOptions, runWith } from "../engine/run.ts";
-import type { RunResult, RunSource, WhenOwed } from "../engine/run-input.ts";
+import type { InternalRunResult, RunResult, RunSource, WhenOwed } from "../engine/run-input.ts";
 import { isScheduleEdit } from "../pinned/pinned-schedule.ts";
 import type { Prepared } from "../scenario/prepare.ts";
 import { countEvents, sliceOf } from "./causal-slice.ts";
@@ -21,6 +21,10 @@ export interface Counterexample {
   /** True if `shrinkStepsMax` ended its shrinking. */
   readonly reachedStepsMax?: true;
 }
+
+/** What shrinking reduces: the events, but for black boxes first the faults. */
+export const sizeOf = ({ events, result }: Counterexample): number =>
+  ((result as InternalRunResult).caveats?.faults ?? 0) * boxEventsMax + events;
 
 /** Limits on shrinking. */
 export interface ShrinkBudget {

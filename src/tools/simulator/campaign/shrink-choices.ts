@@ -14,6 +14,7 @@ import {
   isAmong,
   kindOf,
   type ShrinkBudget,
+  sizeOf,
   withoutUnusedEdits,
 } from "./shrink-attempt.ts";
 
@@ -198,16 +199,16 @@ class Shrinker {
     return this.#runs >= this.#budget.runsMax || this.#budget.expired?.() === true;
   }
 
-  get #events(): number {
-    return this.#best.counterexample.events;
+  get #size(): number {
+    return sizeOf(this.#best.counterexample);
   }
 
   #shrinkEdits(): void {
-    for (let before = Number.POSITIVE_INFINITY; this.#events < before && !this.#isExhausted; ) {
-      before = this.#events;
+    for (let before = Number.POSITIVE_INFINITY; this.#size < before && !this.#isExhausted; ) {
+      before = this.#size;
       this.#round([...removalPasses, ...late, ...resetPasses]);
       this.#lowerDraws();
-      if (this.#events === before) this.#escapeLocalMinimum();
+      if (this.#size === before) this.#escapeLocalMinimum();
     }
   }
 
@@ -265,7 +266,7 @@ class Shrinker {
         if (tried === undefined) continue;
         this.#best = tried;
         this.#round([...late, ...resetPasses]);
-        if (this.#events >= before.counterexample.events) this.#best = before;
+        if (this.#size >= sizeOf(before.counterexample)) this.#best = before;
       }
     }
   }
@@ -335,7 +336,7 @@ class Shrinker {
 
   #accepts(source: RunSource): boolean {
     const tried = this.#try(source);
-    if (tried === undefined || tried.counterexample.events > this.#events) return false;
+    if (tried === undefined || sizeOf(tried.counterexample) > this.#size) return false;
     this.#best = tried;
     return true;
   }

@@ -5,7 +5,7 @@ import type { Prepared } from "../scenario/prepare.ts";
 import type { CampaignOptions } from "./campaign-options.ts";
 import type { ViolatingRun } from "./campaign-totals.ts";
 import { type Counterexample, shrink } from "./shrink.ts";
-import { kindOf, attempt as runAttempt } from "./shrink-attempt.ts";
+import { kindOf, attempt as runAttempt, sizeOf } from "./shrink-attempt.ts";
 import { shrinkLiveness } from "./shrink-choices.ts";
 
 const shrinkRunsDefault = 2_000;
@@ -50,7 +50,7 @@ function* shrinkBest(
     const reached = attempt(start, 0.5 / starts.length, 0.5);
     if (reached === undefined) continue;
     const at = starts.indexOf(start);
-    if (best !== undefined && (reached.events - best.reached.events || at - best.at) > 0) continue;
+    if (best !== undefined && (sizeOf(reached) - sizeOf(best.reached) || at - best.at) > 0) continue;
     best = { reached, at };
     yield reached;
   }

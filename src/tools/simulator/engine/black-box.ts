@@ -81,5 +81,11 @@ export const blackBoxes: unique symbol = Symbol("black boxes");
 export const blackBoxesOf = (setup: Setup): BlackBoxes | undefined =>
   (setup as { readonly [blackBoxes]?: BlackBoxes })[blackBoxes];
 
+/**
+ * A forced decision. A search sets it to the seed plus one, which selects the run's place in the sweep. Replay strings
+ * of releases before 0.6.0 leave it at 0.
+ */
+export const sweepDecision = "sweep";
+
 /** Programs take many more events than protocols, because of their connections and files. */
 export const boxEventsMax = 2_000_000;

@@ -131,6 +131,8 @@ export interface BoxCaveats {
   /** By name, those that have failed without a fault: what to say if they work in no run. */
   readonly broken?: { readonly [name: string]: string };
   readonly summary?: BoxSummary;
+  /** The number of faults in one run. */
+  readonly faults?: number;
   /** What the run has left out. */
   readonly notTried: readonly string[];
 }

@@ -1,0 +1,29 @@
+// A warning is a doubt about a "holds". It changes no verdict, unless the user asks for strictness.
+import { counted } from "../../model/text/numbers.ts";
+import { undecided } from "../checkers/properties/verdict.ts";
+import { outcomeOf } from "./outcome.ts";
+import type { RunReport } from "./reports.ts";
+
+/** Fewer runs try each kind of fault at only a handful of steps. */
+const fewRunsMax = 49;
+
+const timeWarnings = ({ isOfPrograms, isTimeUp, runs }: RunReport): readonly string[] =>
+  isOfPrograms === true && isTimeUp === true && runs <= fewRunsMax
+    ? [`The time limit ended the search after only ${counted(runs, "run")}. Use --runs 200 without --seconds.`]
+    : [];
+
+/** The warnings of a report, as sentences. There are none unless every property holds. */
+export const warningsOf = (report: RunReport): readonly string[] =>
+  outcomeOf(report) === "holds"
+    ? [...(report.summary?.warnings ?? []).map(({ text }) => text), ...timeWarnings(report)]
+    : [];
+
+/** Makes every verdict undecided if there is a warning. */
+export const strictly = (report: RunReport): RunReport => {
+  const warnings = warningsOf(report);
+  if (warnings.length === 0) return report;
+  const clause = warnings.map((text) => `Warning: ${text}`).join("\n");
+  // This strength keeps other shards from overruling the verdict.
+  const strength = { by: "budget", runs: report.runs } as const;
+  return { ...report, verdicts: report.verdicts.map((verdict) => ({ ...undecided(verdict, clause), strength })) };
+};
