@@ -67,16 +67,26 @@ const occasionsIn = (runs: readonly SystemRun[], { hosts }: SystemPlan): Occasio
   return { moments: meanOf("moments"), segments: meanOf("segments") };
 };
 
-/** Learns from runs without faults where faults can strike, and returns the function that starts a run with faults. */
-const starterWithFaults = (plan: SystemPlan, budget: SystemFaults): StartBoxes => {
+/** The runs without faults. They end early if a program doesn't start, and `failureToStart` then says why. */
+const calmRunsOf = (
+  plan: SystemPlan,
+): { readonly runs: readonly SystemRun[]; readonly failureToStart?: string | undefined } => {
   const runs: SystemRun[] = [];
+  const failures: (string | undefined)[] = [];
   for (const seed of countedSeeds) {
-    runs.push(runCalmly(plan, seed).run);
-    if (runs.at(-1)!.failureToStart() !== undefined) break;
+    const { run, clause } = runCalmly(plan, seed);
+    runs.push(run);
+    const failureToStart = run.failureToStart();
+    if (failureToStart !== undefined) return { runs, failureToStart };
+    // A short test passes before a program has used all its starts. A violation is reported as such.
+    failures.push(clause === undefined ? run.failureToStart(1) : undefined);
   }
-  // A short test ends before a program has used all its starts.
-  const failures = runs.map((run) => run.failureToStart(1));
-  const failureToStart = runs.at(-1)!.failureToStart() ?? (failures.includes(undefined) ? undefined : failures[0]);
+  return { runs, failureToStart: failures.includes(undefined) ? undefined : failures[0] };
+};
+
+/** Learns where faults can strike, and returns the function that starts a run with faults. */
+const starterWithFaults = (plan: SystemPlan, budget: SystemFaults): StartBoxes => {
+  const { runs, failureToStart } = calmRunsOf(plan);
   const steps = runs.map(({ faults }) => faults.steps);
   const sweep = new Sweep(budget, occasionsIn(runs, plan), steps, (kind) => victimsOf(plan, kind));
   const swept = { ...plan, stepKeys: sweep.stepKeys, failureToStart };

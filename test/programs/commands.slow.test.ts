@@ -29,7 +29,9 @@ const checking = (check) => system({ hosts: { api: { run: "./api.mjs" } }, fault
     check([...counts.filter(Boolean), await next()]);
   } });
 export const broken = checking((counts) => assert(new Set(counts).size === counts.length, "a count repeats"));
-export const right = checking((counts) => { assert(counts.length > 0); console.assert(false, "odd"); });`,
+export const right = checking((counts) => { assert(counts.length > 0); console.assert(false, "odd"); });
+export const flaky = system({ hosts: {}, faults: {},
+  async test(sim) { for (const isFirst of [true, false]) await sim.call("ask", () => isFirst || JSON.parse("")); } });`,
 );
 const remark = "An assertion of the test fails, but is only printed: Assertion failed: odd";
 
@@ -46,6 +48,21 @@ describe("assertHolds", () => {
     const verdicts = await assertHolds(urlOf(right), { runs: 20 });
     expect(verdicts).toMatchObject(Array(3).fill({ verdict: "holds", strength: { runs: 20 } }));
     expect(warn).toHaveBeenCalledWith(`${right}: ${remark}`, { code: "QUORATE_REMARK" });
+  });
+
+  it("rejects a warning only with strict, as the command does", async () => {
+    const flaky = "api.system.mjs#flaky";
+    const warning = expect.stringContaining("fails before any fault: Unexpected end of JSON input");
+    await expect(assertHolds(urlOf(flaky), { runs: 1, strict: true })).rejects.toMatchObject({
+      message: expect.stringContaining("Warning: ask()"),
+    });
+    const [plain, strict] = [[], ["--strict"]].map((more) => run("run", flaky, "--runs", "1", "--json", ...more));
+    expect([plain!.status, strict!.status]).toEqual([0, 2]);
+    expect(JSON.parse(plain!.stdout)).toMatchObject({
+      warnings: [warning],
+      verdicts: Array(3).fill({ verdict: "holds" }),
+    });
+    expect(JSON.parse(strict!.stdout).verdicts).toMatchObject(Array(3).fill({ verdict: "unknown", clause: warning }));
   });
 
   it("rejects with the story, and with a string that `quorate replay` takes", async () => {

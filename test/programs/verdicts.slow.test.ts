@@ -223,7 +223,7 @@ it("is undecided if a host fails at every start, but not if it fails once", asyn
   const failing = (condition: string): string => `${answers} import fs from "node:fs";
     if (process.argv[2] && ${condition}) { fs.writeFileSync("/tmp/seen", ""); console.log("no key"); process.exit(1); }`;
   expect(await search(failing("true"), call, hosts)).toEqual(
-    says(2, "other exits with an error at every start (its last line is: no key)"),
+    says(2, "other exits with an error at every start, without any fault. Its last lines are: > no key"),
   );
   expect(await search(failing('!fs.existsSync("/tmp/seen")'), call, hosts)).toEqual(holds);
 });
@@ -307,10 +307,71 @@ it("holds for a program that exits several times until it can start", async () =
   expect(await search(program, `await new Promise((resolve) => setTimeout(resolve, 3_000)); ${call}`)).toEqual(holds);
 });
 
-it("names a call that sometimes fails without a fault", async () =>
-  expect(await search(answers, `${call} await sim.call("get", () => { throw new Error("wrong value"); });`)).toEqual(
-    says(0, 'get: "yes" ×12, wrong value ×12'),
+const wrongCall = 'await sim.call("get", () => { throw new Error("wrong value"); });';
+
+it("warns of a call that sometimes fails before any fault, right under the verdicts", async () => {
+  const { status, text } = await search(answers, call + wrongCall);
+  expect([status, text]).toEqual([0, expect.stringContaining('get: "yes" ×12, wrong value ×12')]);
+  expect(text).toContain("12 random runs ! Warning: get(), at system.mjs:6, fails before any fault: wrong value.");
+});
+
+it.each([
+  ["a fault", `${call} await sim.healed();`, "faults: { resets: 1 }"],
+  ["the test's own signal", `${call} await sim.stop("api"); ${call}`, "faults: {}"],
+])("doesn't warn of a call that fails after %s", async (_cause, test, faults) => {
+  const { status, text } = await search(answers, test, faults, "", 6);
+  expect([status, text]).toEqual([0, expect.stringContaining("fetch failed")]);
+  expect(text).not.toContain("Warning");
+});
+
+it.each([
+  ["once, for an hour", "await sleep(3_600_000);", 0],
+  ["twenty times", "for (let count = 0; count < 20; count++) await sleep(10_000);", 0],
+  ["between endless requests", "for (;;) await sleep(5_000).then(get);", 1],
+  ["forever", "for (;;) await sleep(5_000);", 1],
+])("a test that sleeps %s violates termination only if it never ends", async (_name, sleeping, status) => {
+  const test = `const sleep = (ms) => new Promise((done) => setTimeout(done, ms)); ${call} ${sleeping} await get();`;
+  expect(await search(answers, test, "faults: {}", "", 1)).toEqual(says(status, status === 0 ? "" : "neither ends"));
+});
+
+it.each(["await sim.healed();", ""])(
+  "ends at once if a program never starts, and quotes its last lines whole: %s",
+  async (end) => {
+    const line = `[Nest] 100 - 01/15/2027, 8:00:00 AM ERROR [ExceptionHandler] ${"long ".repeat(20)}SECRET is missing`;
+    const program = `console.log("\\x1b[31m${line}\\x1b[39m\\n    at start (/a.js:1:1)\\nbye"); process.exit(1);`;
+    expect(await search(program, call + end, "faults: { crashes: 1 }", "", 100)).toEqual(
+      says(2, `without any fault. Its last lines are: > ${line} > bye 1 random run`),
+    );
+  },
+);
+
+it("is violated, and not undecided, if a program's exit fails the test", async () =>
+  expect(await search(server("process.exit(1);"), `${call} await get();`, "faults: { delays: 1 }")).toEqual(
+    says(1, "the test fails"),
   ));
+
+it.each(["resets: 1", "crashes: 1", "pauses: 1, delays: 1"])(
+  "injects a fault into five runs in six with the budget %s",
+  async (budget) => {
+    const test = `${call} await sim.healed(); await sim.call("faults", () => Math.min(1, sim.faults().length));`;
+    const { text } = await search(answers, test, `faults: { ${budget} }`);
+    expect(text).toMatch(/faults: 1 ×10, 0 ×2 .* Faults hit [1-9]\d* of \d+ kinds of step/);
+  },
+);
+
+it("hits a step that is one among hundreds, and shrinks to that one fault", async () => {
+  const program = `import fs from "node:fs";
+    const compact = () => { fs.rmSync("/tmp/log"); fs.writeFileSync("/tmp/log", "kept"); };
+    let count = 0;
+    ${server(`if (request.url === "/check") return response.end(String(fs.existsSync("/tmp/log")));
+      fs.appendFileSync("/tmp/log", "item");
+      if (++count === 37) compact();
+      response.end();`)}`;
+  const test = `await get(); for (let count = 0; count < 40; count++) ${call}
+    await sim.healed(); assert.equal(await get("check"), "true", "the log is lost");`;
+  const { status, text } = await search(program, test, "faults: { crashes: 3 }", "", 20);
+  expect([status, text.match(/is killed/g)]).toEqual([1, ["is killed"]]);
+});
 
 it("is undecided if a host fails at every start, but only after the first call", async () => {
   const program = `${answers} setTimeout(() => process.exit(1), 3_000);`;
@@ -332,7 +393,10 @@ it("is violated by a program that takes seconds to fail at every start after a c
 it("is violated by a program that never starts again after a crash", async () => {
   const result = await searchLocked('console.log("locked"); process.exit(1);');
   expect(result).toEqual(
-    says(1, "the host api exits with an error at every start (its last line is: locked), although all faults are over"),
+    says(
+      1,
+      "the host api exits with an error at every start, although all faults are over. Its last lines are: > locked",
+    ),
   );
   expect(result.text).toMatch(/is killed.*\d+ rows of further failed starts/);
 });

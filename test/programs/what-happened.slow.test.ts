@@ -25,7 +25,7 @@ const says = (status: number, text: string) => ({ status, text: expect.stringCon
 
 it("has only the outcomes of the calls to say about a sound test", async () =>
   expect((await search(api, back, call + check)).text).toMatch(
-    /^system.mjs ✔ Test[^✔]*✔[^✔]*✔ Termination of calls: no violation in 12 random runs buy: status 200 ×\d+/,
+    /^system.mjs ✔ Test[^✔]*✔[^✔]*✔ Termination of calls: no violation in 12 random runs buy: status .*200 ×\d+/,
   ));
 
 it("names the wrong port, and the status that every call gets", async () => {
@@ -51,11 +51,9 @@ it("names the error of a reply that doesn't parse", async () => {
 });
 
 it.each([
-  [`${call} await sim.healed(); buy();`, "Pending when the test returns: a request or timer of its own"],
   ['sim.call("buy", buy);', "Pending when the test returns: buy()"],
   [`${call} sim.healed();`, "Pending when the test returns: sim.healed()"],
   [`${call} await sim.healed();`, "No call or request follows the end of the faults"],
-  ['if ((await sim.call("buy", buy)).ok) assert.equal(1, 2);', "Assertions that never run: system.mjs:5"],
   ['await sim.call("buy", () => 1); await buy().catch(() => {});', "No fault strikes during a call"],
 ])("remarks on the test %s", async (test, remark) => expect(await search(api, back, test)).toEqual(says(0, remark)));
 
@@ -111,8 +109,8 @@ it("names a program that exits, unless the test has stopped it", async () => {
   expect([status, text]).toEqual([0, expect.not.stringContaining("exit by themselves")]);
 });
 
-it("says that a file checks nothing, but not beside a violation", async () => {
-  const remark = "The system's file has no assert, expect or throw";
+it("makes no remark beside a violation", async () => {
+  const remark = "No fault is injected";
   expect(await search(api, back, call, "{}", 1)).toEqual(says(0, remark));
   const { status, text } = await search(api, back, `${call} if (sim.draw(4) === 3) process.exitCode = 1;`, "{}");
   expect([status, text]).toEqual([1, expect.stringContaining("buy: status 200 ×")]);
@@ -122,27 +120,12 @@ it("says that a file checks nothing, but not beside a violation", async () => {
 it("counts a status of 400 as an error, and one of 399 as none", async () => {
   const echoing = server("response.writeHead(Number(request.url.slice(2))).end();");
   const test = 'for (const path of ["a399", "b400"]) await sim.call("get", () => fetch("http://api/" + path));';
-  expect(await search(echoing, back, test, "{}", 1)).toEqual(says(0, "error statuses: GET api/b400 → 400 The"));
+  expect(await search(echoing, back, test, "{}", 1)).toEqual(says(0, "error statuses: GET api/b400 → 400 No"));
 });
 
 it("doesn't count a host's connection to itself as one that it accepts", async () => {
   const lonely = `${back} get("http://back/");`;
   expect(await search(back, lonely, call, "{}", 1)).toEqual(says(0, "Hosts that never accept a connection: back "));
-});
-
-it("lists the assertions of a file with different tests only if none of them ran", async () => {
-  const searchWith = (check: string) => {
-    const system = `import assert from "node:assert";
-      import { system } from "quorate/programs";
-      export const other = system({ hosts: {}, faults: {}, test() { assert(1); } });
-      export default system({ hosts: {}, faults: {}, async test(sim) { await sim.call("it", () => 1);
-        ${check} } });`;
-    return searchFiles({ "system.mjs": system }, 1);
-  };
-  expect((await searchWith("if (sim.draw(1) === 1) assert(2);")).text).toContain(
-    "Assertions that never run: system.mjs:3, system.mjs:5",
-  );
-  for (const check of ["assert(2);", ""]) expect((await searchWith(check)).text).not.toContain("never run");
 });
 
 it("shows renames, links, removals and exclusive creations, and who opens a file during its write", async () => {

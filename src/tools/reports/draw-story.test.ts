@@ -49,6 +49,26 @@ it("folds a poll and a heartbeat that hold the time, but no write with other par
   ]).toEqual([1, 1, 10]);
 });
 
+it("keeps the calls and each row's first occurrence, before later repeats with output", () => {
+  const build = new TraceBuilder(["test", "api", "db"]);
+  const tell = (from: number, to: number, name: string) =>
+    build.add("deliver", to, {
+      path: storyPath,
+      name,
+      peer: from,
+      cause: build.add("send", from, { path: storyPath, name, peer: to }),
+    });
+  for (let count = 0; count < 4; count++) build.add("call", 0, { path: storyPath, name: "book()" });
+  tell(1, 2, "INSERT");
+  for (let count = 0; count < 30; count++) {
+    tell(1, 2, "SELECT");
+    build.add("note", 1, { path: storyPath, name: `> no job is due at ${count}` });
+    tell(0, 1, "ready?");
+  }
+  const story = drawStory(build.trace(), [], { width: 80 }, 10).split("Not shown")[0]!;
+  expect(["book()", "INSERT", "SELECT", "no job"].map((text) => story.split(text).length - 1)).toEqual([4, 1, 1, 1]);
+});
+
 it("a long row of a loss keeps its cause", () => {
   const story = storyOf((build) => {
     build.add("note", 1, { path: storyPath, data: { isClose: true }, name: `lost, reset: ${"long ".repeat(40)}` });
