@@ -31,3 +31,10 @@ it.each([
   const { status, text } = await run(name);
   expect(status, text).toBe(0);
 });
+
+it("a replay string of 0.5.0, whose fault is not swept, shows its violation with --anyway", async () => {
+  const replay =
+    "q1:AcqYZmlsZTo4YTg5ODhkN2U1N2Etbm9kZTIwjDY4NmYxYmFkMGU4MohyZWxpYWJsZY5jcmFzaC1yZWNvdmVyeZZldmVudHVhbGx5LXN5bmNocm9ub3Vz4IRzZWVkwkIMAYdzZXR0aW5nyUBAQEFAQEJAQIR0ZXN0AAP18X";
+  const { status, stdout } = await quorateHere(["replay", replay, `${file}#fullDisks`, "--anyway"]);
+  expect([status, stdout]).toEqual([1, expect.stringContaining("its disk is full")]);
+});
