@@ -49,7 +49,19 @@ it.each([
     `UPDATE t SET ${"a = a + 1, ".repeat(9)}b = 2 WHERE version = 7`,
     "UPDATE t SET a = a + 1, a = a + 1, a … WHERE version = 7",
   ],
-])("tells %s as %s", (sql, text) => expect(sqlText(sql)).toBe(text));
+  ["DELETE FROM t -- the old ones\nWHERE old", "DELETE FROM t WHERE old"],
+  ["/* it's /* nested */ */ SELECT 1 -- isn't it", "SELECT 1"],
+  ["SELECT 'a\n-- b', \"c--d\", E'\\' /* e */', $x$ -- f$x$", "SELECT 'a -- b', \"c--d\", E'\\' /* e */', $x$ -- f$x$"],
+  ["SELECT a$b$, $1 -- c\nFROM t", "SELECT a$b$, $1 FROM t"],
+  ["DO $$ BEGIN -- why\nPERFORM 1; END $$", "DO $$ BEGIN PERFORM 1; END $$"],
+  ["SELECT 'open -- end", "SELECT 'open -- end"],
+])("tells %j as %s", (sql, text) => expect(sqlText(sql)).toBe(text));
+
+it.each(["/* orders */ select 1", "(SELECT 1) UNION (SELECT 2)"])("names the verb of %s in its result", (sql) => {
+  const dialogue = new PostgresDialogue("#1");
+  told(dialogue, 0, messages(`Q${sql}\0`));
+  expect(told(dialogue, 1, messages("CSELECT 0\0", "ZI"))).toEqual(["#1 SELECT → 0 rows"]);
+});
 
 it("reads the units of Postgres's keepalive settings", () =>
   expect(keepAliveOf({ TCP_keepalives_idle: "5min", tcp_keepalives_interval: 0, tcp_keepalives_count: 2 })).toEqual({
@@ -72,6 +84,59 @@ it("pairs Redis's replies past the handshake and published messages", () => {
     "#1 gets [message, news, hi]",
     "#1 HGETALL → [k, [7]]",
   ]);
+});
+
+/** An aggregate of simple strings. */
+const resp = (type: string, ...words: string[]): string =>
+  `${type}${type === "%" ? words.length / 2 : words.length}\r\n${words.map((word) => `+${word}\r\n`).join("")}`;
+
+it.each([
+  {
+    name: "RESP3, where only a push is a message",
+    commands: ["HELLO 3", "SUBSCRIBE a", "HGETALL h", "LRANGE l 0 1"],
+    replies: [
+      resp("%", "proto", "3"),
+      resp(">", "subscribe", "a", "1"),
+      resp("%", "message", "x"),
+      resp(">", "message", "a", "hi"),
+      resp("*", "subscribe", "y"),
+    ],
+    rows: ["HGETALL → [message, x]", "gets [message, a, hi]", "LRANGE → [subscribe, y]"],
+  },
+  {
+    name: "RESP2, until the last subscription has ended",
+    commands: ["SUBSCRIBE a b", "PSUBSCRIBE c*", "UNSUBSCRIBE", "PING", "PUNSUBSCRIBE c*", "UNSUBSCRIBE", "HGETALL h"],
+    replies: [
+      resp("*", "subscribe", "a", "1"),
+      resp("*", "subscribe", "b", "2"),
+      resp("*", "psubscribe", "c*", "3"),
+      resp("*", "unsubscribe", "b", "2"),
+      resp("*", "unsubscribe", "a", "1"),
+      resp("*", "pmessage", "c*", "cd", "hi"),
+      resp("*", "pong", "p"),
+      resp("*", "punsubscribe", "c*", "0"),
+      "*3\r\n+unsubscribe\r\n$-1\r\n:0\r\n",
+      resp("*", "message", "x"),
+    ],
+    rows: ["gets [pmessage, c*, cd, hi]", "PING → [pong, p]", "HGETALL → [message, x]"],
+  },
+  {
+    name: "a refused subscription",
+    commands: ["SUBSCRIBE a b", "HGETALL h"],
+    replies: ["-NOPERM\r\n", resp("*", "message", "x")],
+    rows: ["SUBSCRIBE → NOPERM", "HGETALL → [message, x]"],
+  },
+  {
+    name: "RESET",
+    commands: ["SUBSCRIBE a", "RESET", "HGETALL h"],
+    replies: [resp("*", "subscribe", "a", "1"), "+RESET\r\n", resp("*", "message", "x")],
+    rows: ["RESET → RESET", "HGETALL → [message, x]"],
+  },
+])("pairs a subscriber's replies by the state of the protocol: $name", ({ commands, replies, rows }) => {
+  const dialogue = new RedisDialogue("#1");
+  told(dialogue, 0, Buffer.from(`${commands.join("\r\n")}\r\n`));
+  expect(told(dialogue, 1, Buffer.from(replies.join("")))).toEqual(rows.map((row) => `#1 ${row}`));
+  expect(dialogue.unfinished).toBeUndefined();
 });
 
 it("shows the arguments of a script, and only the first of its keys", () =>

@@ -27,6 +27,9 @@ const resultsMax = 4;
 /** Drivers ask for the array types when they connect. */
 const isHandshake = (sql: string): boolean => /^select .*\btyparray from (?:pg_catalog\.)?pg_type\b/i.test(sql);
 
+/** A query may begin with a parenthesis, or be empty. */
+const verbOf = (sql: string): string => /\w+/.exec(sql)?.[0].toUpperCase() ?? "(empty)";
+
 const fieldIn = (body: Buffer, letter: string): string | undefined =>
   stringsIn(body)
     .find((text) => text[0] === letter)
@@ -113,7 +116,7 @@ export class PostgresDialogue implements Dialogue {
 
   #run(kind: "query" | "execute", query: Query, values: readonly string[]): readonly Words[] {
     const { sql } = query;
-    const statement = isHandshake(sql) ? undefined : { head: `${this.#name} ${/\w*/.exec(sql)![0].toUpperCase()}` };
+    const statement = isHandshake(sql) ? undefined : { head: `${this.#name} ${verbOf(sql)}` };
     this.#requests.push({ kind, query, statement });
     const details = values.length === 0 ? "" : ` [${abridged(values, valuesMax)}]`;
     return statement ? [{ text: `${this.#name} ${sql}`, details, statement }] : [];

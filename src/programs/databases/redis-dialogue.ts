@@ -3,6 +3,13 @@ import { abridged } from "../../model/text/lists.ts";
 import type { Dialogue, Statement, Utterance, Words } from "../network/dialogue.ts";
 import { shortened } from "../shortened.ts";
 import { nameOf, type RedisMessage, RedisReader, sizeOf, wordsOf } from "./redis-messages.ts";
+import {
+  confirms,
+  isSubscriptionChange,
+  RedisSubscriptions,
+  type SubscriptionChange,
+  subscriptionChangeOf,
+} from "./redis-subscriptions.ts";
 import { storedText } from "./stored-text.ts";
 
 const wordsMax = 10;
@@ -11,7 +18,11 @@ const hashLength = 7;
 
 /** What drivers send when they connect. */
 const handshake = /^(?:HELLO|AUTH|CLIENT|INFO|COMMAND)$/;
-const subscribing = /^[PS]?(?:UN)?SUBSCRIBE$/;
+
+/** A command that the server has yet to answer. One of the handshake has no statement. */
+type Request =
+  | { readonly kind: "command"; readonly name: string; readonly statement: Statement | undefined }
+  | { readonly kind: "subscription"; readonly change: SubscriptionChange };
 
 /** The text of the value at `cursor.at`, which moves past it. */
 const replyText = (reply: RedisMessage, cursor = { at: 0 }): string => {
@@ -39,17 +50,16 @@ export class RedisDialogue implements Dialogue {
   readonly #name: string;
   readonly #readers = [new RedisReader(), new RedisReader()] as const;
   readonly #counts: [number, number] = [0, 0];
-  /** The commands without a reply. Those of the handshake are undefined. */
-  readonly #pending: (Statement | undefined)[] = [];
+  readonly #pending: Request[] = [];
+  readonly #subscriptions = new RedisSubscriptions();
   #hasBegun = false;
-  #hasSubscribed = false;
 
   constructor(name: string) {
     this.#name = name;
   }
 
   get unfinished(): string | undefined {
-    const statement = this.#pending.find((one) => one !== undefined);
+    const [statement] = this.#pending.flatMap((request) => (request.kind === "command" && request.statement) || []);
     return statement && `before the result of ${statement.head}`;
   }
 
@@ -68,25 +78,30 @@ export class RedisDialogue implements Dialogue {
     const name = nameOf(command);
     if (name === "") return undefined;
     this.#hasBegun ||= !handshake.test(name) && name !== "SELECT";
-    if (!this.#hasBegun) return void this.#pending.push(undefined);
+    if (!this.#hasBegun) return void this.#pending.push({ kind: "command", name, statement: undefined });
     const text = [this.#name, name, ...argumentTexts(name, wordsOf(command).slice(1))].join(" ");
-    // Such a command gets a confirmation for each channel, in place of a reply.
-    if (subscribing.test(name)) {
-      this.#hasSubscribed = true;
+    if (isSubscriptionChange(name)) {
+      this.#pending.push({ kind: "subscription", change: subscriptionChangeOf(name, command) });
       return { text };
     }
     const statement = { head: `${this.#name} ${name}` };
-    this.#pending.push(statement);
+    this.#pending.push({ kind: "command", name, statement });
     return { text, statement };
   }
 
   #answered(reply: RedisMessage): Words | undefined {
-    const first = String(reply[1]?.value ?? "").toUpperCase();
-    const isNews = this.#hasSubscribed && (subscribing.test(first) || /^[PS]?MESSAGE$/.test(first));
-    if (isNews && subscribing.test(first)) return undefined;
-    if (isNews || reply[0]!.type === ">" || this.#pending.length === 0)
+    const [request] = this.#pending;
+    if (request?.kind === "subscription" && confirms(reply, request.change)) {
+      const isLast = this.#subscriptions.noteConfirmation(reply, request.change);
+      if (isLast) this.#pending.shift();
+      return undefined;
+    }
+    if (request === undefined || this.#subscriptions.isPush(reply))
       return { text: `${this.#name} gets ${replyText(reply)}` };
-    const statement = this.#pending.shift();
-    return statement && { text: replyText(reply), statement };
+    this.#pending.shift();
+    // The server has refused the change, or has queued it in a transaction.
+    if (request.kind === "subscription") return { text: `${this.#name} ${request.change.name} → ${replyText(reply)}` };
+    this.#subscriptions.noteReply(request.name, reply);
+    return request.statement && { text: replyText(reply), statement: request.statement };
   }
 }
