@@ -10,9 +10,11 @@ import { postgresReader } from "./postgres-messages.ts";
 import type { Link, Supervisor } from "./supervisor.ts";
 import { runTool, startOf } from "./tools.ts";
 
-/** The messages of psql after which it waits. */
-const awaiting = /^(?:startup|[QSFcf])$/;
-/** The messages of the server after which psql goes on. */
+/** The messages of psql that the server always answers. */
+const requests = /^(?:startup|[QSF])$/;
+/** CopyDone and CopyFail. A server that has rejected a row has answered already, and drops them. */
+const endsOfCopy = /^[cf]$/;
+/** ReadyForQuery and CopyInResponse, after which psql goes on. */
 const releasing = /^[ZG]$/;
 
 const remedies = [
@@ -37,9 +39,14 @@ const serve = (socket: Socket, supervisor: Supervisor, server: OfflineServer, ha
   const fromClient = postgresReader();
   const fromServer = postgresReader();
   let isWaiting = false;
+  let isCopying = false;
   const link = supervisor.connect({
     write(bytes) {
-      if (fromServer.read(bytes).some(({ type }) => releasing.test(type))) isWaiting = false;
+      for (const { type } of fromServer.read(bytes)) {
+        if (!releasing.test(type)) continue;
+        isWaiting = false;
+        isCopying = type === "G";
+      }
       socket.write(bytes);
     },
     end() {
@@ -52,7 +59,7 @@ const serve = (socket: Socket, supervisor: Supervisor, server: OfflineServer, ha
       // After \connect, the end of the old connection races with the new one.
       if (type === "X") return;
       hash.update(bytes);
-      isWaiting = awaiting.test(type) && socket.writable;
+      isWaiting = (requests.test(type) || (isCopying && endsOfCopy.test(type))) && socket.writable;
       link.write(bytes);
       server.waitUntil(() => !isWaiting);
     }
