@@ -13,12 +13,20 @@ const flags = ["-std=gnu11", "-O2", "-shared", "-fPIC", "-pthread", "-fvisibilit
 /** As in `turns/supervisor.c`. */
 const unsupervisedExitCode = 93;
 
+const hasGlibc = (): boolean => Object(process.report.getReport()).header.glibcVersionRuntime !== undefined;
+
+const whyNotCompiled = ({ message, code }: NodeJS.ErrnoException): string => {
+  if (!hasGlibc()) return "glibc, which Alpine and other systems with musl lack: use Debian or Ubuntu.";
+  if (code === "ENOENT") return "a C compiler, but there is no cc: apt install gcc libc6-dev.";
+  const remedy = "If a header or a file of libc is missing, apt install libc6-dev. Otherwise make cc a current gcc.";
+  return `a small library, which cc fails to compile:\n${message}\n${remedy}`;
+};
+
 const compile = async (sources: readonly string[], library: string): Promise<void> => {
   // Workers may compile at the same time.
   const draft = `${library}.${randomUUID()}`;
-  await runTool("cc", [...flags, ...sources, "-o", draft, "-ldl"]).catch(({ message }: Error) => {
-    const cause = message.endsWith("ENOENT") ? "but there is no cc" : `but cc fails (${message})`;
-    throw missing(`postgres and redis hosts need a C compiler and glibc, ${cause}: apt install gcc libc6-dev.`);
+  await runTool("cc", [...flags, ...sources, "-o", draft, "-ldl"]).catch((thrown: Error) => {
+    throw missing(`postgres and redis hosts need ${whyNotCompiled(thrown)}`);
   });
   // The server may run as another user.
   chmodSync(draft, 0o755);

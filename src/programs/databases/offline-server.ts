@@ -5,19 +5,32 @@ import type { Supervisor } from "./supervisor.ts";
 /** The server's clock starts this long before that of any run, so `init` sees nearly the same time. */
 const leadUs = 10_000_000;
 
+/** The real time that a server may take for one step of its start, and for one statement of `init`. */
+const startSecondsMax = 10;
+export const initSecondsMax = 600;
+
 /** One start of a server outside of any run, to prepare its data. Its time passes only in `waitUntil`. */
 export class OfflineServer {
   readonly #supervisor: Supervisor;
   #nowUs = 0;
   #exit: Exit | undefined;
   #isStuck = false;
+  #secondsMax = startSecondsMax;
 
   constructor(supervisor: Supervisor, seed: number) {
     this.#supervisor = supervisor;
-    supervisor.start({
+    try {
+      this.#start(seed);
+    } catch (thrown) {
+      throw new Error(`does not start: it ${(thrown as Error).message}`);
+    }
+  }
+
+  #start(seed: number): void {
+    this.#supervisor.start({
       seed,
       syncUsMax: 1,
-      secondsMax: 600,
+      secondsMax: () => this.#secondsMax,
       nowUs: () => this.#nowUs,
       wallOffsetUs: () => epochMs * 1_000 - leadUs,
       exited: (exit) => {
@@ -26,6 +39,12 @@ export class OfflineServer {
     });
     // It has started by then.
     this.waitUntil(() => this.#supervisor.nextUs > 1e6);
+    if (this.#exit !== undefined) throw new Error("exits at once");
+  }
+
+  /** From now on the server does the user's work, which may take long. */
+  beginInit(): void {
+    this.#secondsMax = initSecondsMax;
   }
 
   waitUntil(isDone: () => boolean): void {

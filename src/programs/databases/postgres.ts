@@ -7,10 +7,11 @@ import { OfflineServer } from "./offline-server.ts";
 import { PostgresDialogue } from "./postgres-dialogue.ts";
 import { isArchive, remediesFor, runPsql } from "./postgres-init.ts";
 import { PostgresRelay } from "./postgres-relay.ts";
-import { accessRemedy, type Supervisor } from "./supervisor.ts";
-import { findTool, runTool } from "./tools.ts";
+import { accessRemedy, rootRemedy, serversRunAsRoot } from "./server-user.ts";
+import type { Supervisor } from "./supervisor.ts";
+import { findTool, versionTextOf } from "./tools.ts";
 
-const testedMajors = [15, 18];
+const testedMajors = [15, 17, 18];
 
 /** These make a start cheap, and keep idle processes asleep. A host may change them. */
 const defaults: Settings = {
@@ -89,9 +90,10 @@ const prepare = async (
     );
   const [initdb, psql] = ["initdb", "psql"].map((name) => findTool([name], "postgresql", program)) as [string, string];
   await supervisor.runTool(initdb, [...initdbFlags, "--pgdata=data"]).catch(({ message }: Error) => {
-    throw missing(`${initdb} fails (${message}): ${accessRemedy}.`);
+    throw missing(`${initdb} fails (${message}): ${accessRemedy()}.`);
   });
   const server = new OfflineServer(supervisor, seed);
+  if (init !== undefined) server.beginInit();
   const command = { program: psql, args: psqlArgs(options, init), folder: init === undefined ? folder : dirname(init) };
   const hash = await runPsql(command, supervisor, server).catch(({ message }: Error) => {
     server.check();
@@ -121,7 +123,9 @@ export const keepAliveOf = (settings: Settings): Server["keepAlive"] => {
 /** `folder` is that of the system's file. */
 export const findPostgres = async (options: PostgresOptions, folder: string): Promise<Server> => {
   const program = findTool(["postgres"], "postgresql");
-  const [version = "?"] = /\d+[.a-z]*\d*/.exec(await runTool(program, ["--version"])) ?? [];
+  if (serversRunAsRoot())
+    throw missing(`Postgres refuses to run as root, and root can't switch users here: ${rootRemedy}.`);
+  const [version = "?"] = /\d+[.a-z]*\d*/.exec(await versionTextOf(program)) ?? [];
   const major = Number.parseInt(version, 10);
   const settings: Settings = {
     ...defaults,

@@ -5,7 +5,7 @@ import { OfflineServer } from "./offline-server.ts";
 import { RedisDialogue } from "./redis-dialogue.ts";
 import { redisRelay } from "./redis-relay.ts";
 import { connectionsMax, type Supervisor } from "./supervisor.ts";
-import { findTool, runTool } from "./tools.ts";
+import { findTool, versionTextOf } from "./tools.ts";
 
 const tested = /^(?:redis [78]|valkey 9)\./;
 
@@ -29,7 +29,9 @@ const prepare = async (supervisor: Supervisor, seed: number): Promise<string> =>
   supervisor.connect({ write, end: () => undefined }).write(Buffer.from("INFO server\r\n"));
   const [, clock] = /monotonic_clock:(?!POSIX)(.*)/.exec(info) ?? [];
   if (clock !== undefined)
-    throw new Error(`reads a clock that can't be simulated (${clock}), so it needs another build`);
+    throw new Error(
+      `reads a clock that can't be simulated (${clock}), so it needs another build: on arm64, use Redis 7 or 8.0`,
+    );
   server.stop();
   return "";
 };
@@ -38,7 +40,7 @@ const textOf = (value: Settings[string]): string => (value === true ? "yes" : va
 
 export const findRedis = async (options: RedisOptions): Promise<Server> => {
   const program = findTool(["redis-server", "valkey-server"], "redis-server");
-  const [, name = "redis", number = "?"] = /(\w+) server v=(\S+)/i.exec(await runTool(program, ["--version"])) ?? [];
+  const [, name = "redis", number = "?"] = /(\w+) server v=(\S+)/i.exec(await versionTextOf(program)) ?? [];
   const version = `${name.toLowerCase()} ${number}`;
   const settings: Settings = { maxclients: connectionsMax, "tcp-keepalive": 300, ...options.settings, ...fixed };
   const idleUs = Number(settings["tcp-keepalive"]) * 1e6;

@@ -8,6 +8,7 @@ import { startedProgram } from "../../tools/child-processes/start-program.ts";
 import { missing } from "../../tools/errors/cli-error.ts";
 import type { Exit } from "../system.ts";
 import { checkPreloading } from "./library.ts";
+import { accessRemedy, hasPasswdEntry, serverUser } from "./server-user.ts";
 import { lastLines, runTool } from "./tools.ts";
 
 /** The index of each name is its number in `turns/supervisor.c`. */
@@ -19,12 +20,8 @@ const answerBytes = 12;
 export const connectionsMax = 1_024;
 const sentBytesMax = 256 << 20;
 const busyAnswersPerSecond = 4;
-const logBytesMax = 4_000;
+const logBytesMax = 1 << 16;
 const nothing = Buffer.alloc(0);
-
-/** Postgres refuses to run as root, and no server needs to. */
-const serverUser: { readonly uid?: number; readonly gid?: number } =
-  process.getuid?.() === 0 ? { uid: 65_534, gid: 65_534 } : {};
 
 /** How to start a server. It runs in its data folder, and listens on the Unix socket `socket` in there. */
 export interface Launch {
@@ -38,7 +35,7 @@ export interface Surroundings {
   readonly seed: number;
   readonly syncUsMax: number;
   /** The real time that the server may take for one command. */
-  readonly secondsMax: number;
+  secondsMax(): number;
   nowUs(): number;
   wallOffsetUs(): number;
   exited(exit: Exit): void;
@@ -59,7 +56,7 @@ export interface Link extends Peer {
 const idle: Surroundings = {
   seed: 0,
   syncUsMax: 1,
-  secondsMax: 600,
+  secondsMax: () => 600,
   nowUs: () => 0,
   wallOffsetUs: () => 0,
   exited() {},
@@ -84,6 +81,50 @@ const openPipe = (path: string): { readonly read: number; readonly write: number
   return { read, write };
 };
 
+const makeFolder = (): string => {
+  try {
+    return fs.realpathSync(fs.mkdtempSync(join(tmpdir(), "quorate-database-")));
+  } catch (thrown) {
+    throw missing(`there is no folder for its files (${(thrown as Error).message}): set TMPDIR to a writable one.`);
+  }
+};
+
+/** This side's descriptors for a supervisor. */
+interface Descriptors {
+  readonly commands: number;
+  readonly answers: number;
+  readonly log: number;
+}
+
+const startIn = async (folder: string, { program, args, socket }: Launch, library: string): Promise<Descriptors> => {
+  await runTool("mkfifo", ["-m", "600", "down", "up"], { cwd: folder });
+  const down = openPipe(join(folder, "down"));
+  const up = openPipe(join(folder, "up"));
+  const [log] = openNameless(join(folder, "log"), ["a+"]) as [number];
+  const ours = { commands: down.write, answers: up.read, log };
+  // The server's user may have no way to the library's folder, so it gets a descriptor.
+  const theirs = [down.read, up.write, fs.openSync(library, "r")];
+  const env = { LD_PRELOAD: "/proc/self/fd/5", QUORATE_FOLDER: folder, QUORATE_SOCKET: `data/${socket}`, TZ: "UTC" };
+  const user = serverUser();
+  try {
+    if (user !== undefined) fs.chownSync(folder, user.uid, user.gid);
+    const child = await startedProgram(program, args, {
+      ...user,
+      cwd: folder,
+      env,
+      detached: true,
+      stdio: ["ignore", log, log, ...theirs],
+    });
+    child.unref();
+    return ours;
+  } catch (thrown) {
+    for (const fd of Object.values(ours)) fs.closeSync(fd);
+    throw thrown;
+  } finally {
+    for (const fd of theirs) fs.closeSync(fd);
+  }
+};
+
 /** Runs one server at a time. It ends with `close` or with this thread, and removes its folder. */
 export class Supervisor {
   /** Private. It has the folders `template` and `data`. */
@@ -94,6 +135,7 @@ export class Supervisor {
   nowUs = 0;
   /** Whether a process of the server waits for its disk. */
   isSyncing = false;
+  readonly #library: string;
   readonly #commands: number;
   readonly #answers: number;
   readonly #log: number;
@@ -105,47 +147,31 @@ export class Supervisor {
   #isTelling = false;
   #failure: string | undefined;
 
-  private constructor(folder: string, commandsFd: number, answersFd: number, logFd: number) {
+  private constructor(folder: string, library: string, descriptors: Descriptors) {
     this.folder = folder;
-    this.#commands = commandsFd;
-    this.#answers = answersFd;
-    this.#log = logFd;
+    this.#library = library;
+    this.#commands = descriptors.commands;
+    this.#answers = descriptors.answers;
+    this.#log = descriptors.log;
   }
 
-  static async spawn({ program, args, socket }: Launch, library: string): Promise<Supervisor> {
-    await checkPreloading(program, library);
-    const folder = fs.realpathSync(fs.mkdtempSync(join(tmpdir(), "quorate-database-")));
-    await runTool("mkfifo", ["-m", "600", "down", "up"], { cwd: folder });
-    const down = openPipe(join(folder, "down"));
-    const up = openPipe(join(folder, "up"));
-    const [log] = openNameless(join(folder, "log"), ["a+"]) as [number];
-    if (serverUser.uid !== undefined) fs.chownSync(folder, serverUser.uid, serverUser.gid!);
-    // The server's user may have no way to the library's folder, so it gets a descriptor.
-    const theirs = [down.read, up.write, fs.openSync(library, "r")];
-    const env = { LD_PRELOAD: "/proc/self/fd/5", QUORATE_FOLDER: folder, QUORATE_SOCKET: `data/${socket}`, TZ: "UTC" };
+  static async spawn(launch: Launch, library: string): Promise<Supervisor> {
+    await checkPreloading(launch.program, library);
+    const folder = makeFolder();
     try {
-      const child = await startedProgram(program, args, {
-        ...serverUser,
-        cwd: folder,
-        env,
-        detached: true,
-        stdio: ["ignore", log, log, ...theirs],
-      });
-      child.unref();
+      return new Supervisor(folder, library, await startIn(folder, launch, library));
     } catch (thrown) {
-      fs.rmdirSync(folder);
-      throw missing(`${program} can't be started (${(thrown as Error).message}): ${accessRemedy}.`);
-    } finally {
-      for (const fd of theirs) fs.closeSync(fd);
+      fs.rmSync(folder, { recursive: true, force: true });
+      throw missing(`${launch.program} can't be started (${(thrown as Error).message}): ${accessRemedy()}.`);
     }
-    return new Supervisor(folder, down.write, up.read, log);
   }
 
   /** The end of what the server has logged since the data was restored. */
   get log(): string {
-    const bytes = Buffer.alloc(logBytesMax);
-    const from = Math.max(0, fs.fstatSync(this.#log).size - bytes.length);
-    return lastLines(bytes.toString("utf8", 0, fs.readSync(this.#log, bytes, 0, bytes.length, from)));
+    const { size } = fs.fstatSync(this.#log);
+    const bytes = Buffer.alloc(Math.min(size, logBytesMax));
+    const text = bytes.toString("utf8", 0, fs.readSync(this.#log, bytes, 0, bytes.length, size - bytes.length));
+    return lastLines(size > bytes.length ? `…${text}` : text);
   }
 
   /**
@@ -153,9 +179,13 @@ export class Supervisor {
    * from the command's signals. It also holds the pipe of commands open, so that the supervisor removes the folder only
    * after the tool has ended.
    */
-  runTool(program: string, args: readonly string[]): Promise<string> {
-    const options = { ...serverUser, cwd: this.folder, env: { TZ: "UTC" }, detached: true };
-    return runTool(program, args, options, [this.#commands]);
+  async runTool(program: string, args: readonly string[]): Promise<string> {
+    const user = serverUser();
+    const library = fs.openSync(this.#library, "r");
+    // `turns/users.c` makes up the missing entry.
+    const preload = hasPasswdEntry(user) ? {} : { LD_PRELOAD: "/proc/self/fd/4", QUORATE_TOOL: "1" };
+    const options = { ...user, cwd: this.folder, env: { TZ: "UTC", ...preload }, detached: true };
+    return runTool(program, args, options, [this.#commands, library]).finally(() => fs.closeSync(library));
   }
 
   /** Makes the data the template. */
@@ -249,7 +279,7 @@ export class Supervisor {
   }
 
   #readAnswers(): void {
-    const { secondsMax } = this.#surroundings;
+    const secondsMax = this.#surroundings.secondsMax();
     let from = 0;
     let to = 0;
     let busyCount = 0;
@@ -311,8 +341,3 @@ export class Supervisor {
 }
 
 const supervisorEnded = "has lost its supervisor";
-
-export const accessRemedy: string =
-  serverUser.uid === undefined
-    ? "check that you may run it"
-    : `as root, servers run as user ${serverUser.uid}, who must be able to reach them and ${tmpdir()}`;

@@ -14,6 +14,7 @@ const variable = "QUORATE_DATABASE_PATH";
 
 /** The longest that a compiler, `initdb` or `psql` may take. */
 const toolMsMax = 600_000;
+const versionMsMax = 20_000;
 
 export const checkPlatform = (platform: string): void => {
   if (platform !== "linux")
@@ -65,18 +66,27 @@ export const runTool = async (
   options: SpawnOptions = {},
   inheritedFds: readonly number[] = [],
 ): Promise<string> => {
+  const { timeout = toolMsMax } = options;
   const child = await startedProgram(program, args, {
     ...options,
     stdio: ["ignore", "pipe", "pipe", ...inheritedFds],
-    timeout: toolMsMax,
+    timeout,
   });
   const beats = setInterval(() => activity.beat(), 250);
   const ends = Promise.all([text(child.stdout!), text(child.stderr!), once(child, "close")]);
   const [stdout, stderr, [code]] = await ends.finally(() => clearInterval(beats));
   if (code === 0) return stdout;
-  const complaint = child.killed ? `it takes over ${toolMsMax / 60_000} minutes` : lastLines(stderr);
+  const complaint = child.killed ? `it takes over ${timeout / 1_000} seconds` : lastLines(stderr);
   throw Object.assign(new Error(complaint), { exitCode: code }) satisfies ToolFailure;
 };
+
+/** What a server prints for `--version`. */
+export const versionTextOf = (program: string): Promise<string> =>
+  runTool(program, ["--version"], { timeout: versionMsMax }).catch(({ message }: Error) => {
+    throw missing(
+      `${program} --version fails (${message}): repair its installation, or name the folder of another in ${variable}.`,
+    );
+  });
 
 /** The first bytes of a file, with one character for each. */
 export const startOf = (path: string, length: number): string => {

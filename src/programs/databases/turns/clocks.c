@@ -31,7 +31,13 @@ REPLACED int clock_gettime(clockid_t clock, struct timespec *time) {
   return 0;
 }
 
-REPLACED int gettimeofday(struct timeval *time, void *zone) {
+#if __GLIBC_PREREQ(2, 31)
+typedef void Zone;
+#else
+typedef struct timezone Zone;
+#endif
+
+REPLACED int gettimeofday(struct timeval *time, Zone *zone) {
   struct timespec exact;
   clock_gettime(CLOCK_REALTIME, &exact);
   *time = (struct timeval){.tv_sec = exact.tv_sec, .tv_usec = exact.tv_nsec / 1000};
@@ -93,11 +99,18 @@ REPLACED void uuid_generate_time(unsigned char uuid[16]) {
 
 static ssize_t read_random(void *cookie UNUSED, char *bytes, size_t count) { return getrandom(bytes, count, 0); }
 
+static bool starts_with(const char *text, const char *start) { return strncmp(text, start, strlen(start)) == 0; }
+
+// A server that finds a steady processor clock would read that one. A warning about a setting of the kernel would read
+// the virtual clock, so the run would depend on the machine.
+static bool describes_machine(const char *path) {
+  return strcmp(path, "/proc/cpuinfo") == 0 || starts_with(path, "/proc/sys/") || starts_with(path, "/sys/");
+}
+
 REPLACED FILE *fopen64(const char *path, const char *mode) {
   if (!self) return REAL(fopen64)(path, mode);
   if (strcmp(path, "/dev/urandom") == 0) return fopencookie(NULL, "r", (cookie_io_functions_t){.read = read_random});
-  // A server that finds a steady processor clock here would read that one.
-  if (strcmp(path, "/proc/cpuinfo") == 0) return REAL(fopen64)("/dev/null", mode);
+  if (describes_machine(path)) return REAL(fopen64)("/dev/null", mode);
   return REAL(fopen64)(path, mode);
 }
 

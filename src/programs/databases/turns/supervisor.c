@@ -2,6 +2,7 @@
 // for each start, and gives out the turns. `supervisor.ts` is the other end of its two pipes.
 #include "turns.h"
 
+#include <dirent.h>
 #include <fcntl.h>
 #include <linux/futex.h>
 #include <poll.h>
@@ -20,8 +21,13 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-// The descriptors that `supervisor.ts` passes.
-enum { COMMANDS_FD = 3, ANSWERS_FD = 4, LIBRARY_FD = 5 };
+// The headers of older systems lack it, even if the kernel that runs a container has it.
+#ifndef SYS_pidfd_open
+#define SYS_pidfd_open 434
+#endif
+
+// The pipes that `supervisor.ts` passes.
+enum { COMMANDS_FD = 3, ANSWERS_FD = 4 };
 
 // `supervisor.ts` has the same numbers.
 typedef enum {
@@ -206,7 +212,7 @@ static void send_due_alarm(Task *task) {
 static void give_turn(Task *task) {
   int *pidfd = pidfd_of(task);
   if (*pidfd == 0) *pidfd = (int)syscall(SYS_pidfd_open, task->real_pid, 0);
-  require(*pidfd > 0, "pidfd_open, which needs Linux 5.3");
+  require(*pidfd > 0, "pidfd_open fails: use Linux 5.3 or newer, and let a container make this call");
   send_due_alarm(task);
   task->is_due = false;
   task->deadline_us = NEVER;
@@ -428,6 +434,20 @@ static void serve_commands(void) {
   }
 }
 
+// A terminal may pass its own descriptors to every command, and Postgres counts them against its limit. A descriptor
+// that closes on exec was opened by this process.
+static void close_inherited_descriptors(void) {
+  DIR *listing = opendir("/proc/self/fd");
+  require(listing != NULL, "/proc/self/fd");
+  for (struct dirent *entry = readdir(listing); entry; entry = readdir(listing)) {
+    int fd = (int)strtol(entry->d_name, NULL, 10);
+    if (fd <= ANSWERS_FD) continue;
+    bool is_inherited = (fcntl(fd, F_GETFD) & FD_CLOEXEC) == 0;
+    if (is_inherited) close(fd);
+  }
+  closedir(listing);
+}
+
 static void become_supervisor(void) {
   const char *socket_path = getenv("QUORATE_SOCKET");
   const char *given_folder = getenv("QUORATE_FOLDER");
@@ -438,7 +458,7 @@ static void become_supervisor(void) {
   folder = strdup(given_folder);
   strncpy(address.sun_path, socket_path, sizeof address.sun_path - 1);
   unsetenv("LD_PRELOAD");
-  close(LIBRARY_FD);
+  close_inherited_descriptors();
   // Only the end of the pipe ends the supervisor, so it always cleans up.
   block_signals();
   prctl(PR_SET_CHILD_SUBREAPER, 1);
@@ -465,6 +485,8 @@ static void become_server(void) {
 
 // Returns only in a new server, which goes on to its `main`.
 __attribute__((constructor)) static void supervise(void) {
+  // A tool of the server, such as initdb, loads the library only for `users.c`.
+  if (getenv("QUORATE_TOOL")) return;
   become_supervisor();
   serve_commands();
   become_server();

@@ -9,6 +9,7 @@
 #include <sys/prctl.h>
 #include <sys/shm.h>
 #include <sys/socket.h>
+#include <sys/syscall.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -69,6 +70,14 @@ pid_t fork_task(void) {
 }
 
 REPLACED pid_t fork(void) { return self ? fork_task() : REAL(fork)(); }
+
+// On arm64, Redis tests MADV_FREE in a child, and waits for it with a `read` that keeps the turn. It skips the test if
+// the kernel lacks MADV_FREE. An allocator calls this while it starts, and `REAL` may allocate.
+REPLACED int madvise(void *address, size_t length, int advice) {
+  if (!self || advice != MADV_FREE) return (int)syscall(SYS_madvise, address, length, advice);
+  errno = EINVAL;
+  return -1;
+}
 
 REPLACED pid_t getpid(void) { return self ? self->pid : REAL(getpid)(); }
 

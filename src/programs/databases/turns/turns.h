@@ -22,8 +22,8 @@
 //   real clock, although the server took it from the virtual one. No pthread_cond_signal ends a timed wait.
 // Of the timers, only setitimer is replaced. Those of alarm, timer_create and timerfd_create follow the real clock.
 //
-// The supervisor is no task, and neither is a thread whose function has returned. There, the replaced functions call
-// those of libc, with these exceptions:
+// The supervisor is no task, and neither is a tool of the server, or a thread whose function has returned. There, the
+// replaced functions call those of libc, with these exceptions:
 // - pthread_create and pthread_cond_wait fail with `fail`. pthread_cond_signal and pthread_cond_broadcast do nothing.
 // - shm…, RAND_… and uuid_generate_… never call the functions that they replace.
 #pragma once
