@@ -1,6 +1,6 @@
 import { isAccessRefusal } from "../../service/replication/access-control.ts";
 import { packageVersion } from "../../service/wire/package-version.ts";
-import { type Failure, failureOf } from "../../tools/errors/cli-error.ts";
+import { type Failure, failureOf, quoteMark } from "../../tools/errors/cli-error.ts";
 import { exitFault, exitUsage } from "../../tools/errors/exit-code.ts";
 import { placeOfException } from "../../tools/simulator/engine/exception-text.ts";
 import { complain } from "./terminal.ts";
@@ -17,6 +17,13 @@ export const commandFailureOf = (thrown: unknown): Failure => {
   return { ...failureOf(thrown), ...(code === "OPERATOR" && isAccessRefusal(why) && { exitCode: exitUsage }) };
 };
 
+const messageLines = (message: string): readonly string[] => {
+  const quoteAt = message.indexOf(`\n${quoteMark}`);
+  if (quoteAt < 0) return [`quorate: ${asSentence(message)}`];
+  const sentence = asSentence(message.slice(0, quoteAt)).replace(/:\.$/, ":");
+  return [`quorate: ${sentence}`, ...message.slice(quoteAt + 1).split("\n")];
+};
+
 /** An error as one sentence. For an internal error, also a request to report it, and the details that a report needs. */
 export const failureLines = (thrown: unknown): { readonly exitCode: number; readonly lines: readonly string[] } => {
   const { exitCode, message, at } = commandFailureOf(thrown);
@@ -25,15 +32,16 @@ export const failureLines = (thrown: unknown): { readonly exitCode: number; read
     "This is an internal error of quorate. Please report it with the command that you ran and this line:",
     `quorate ${packageVersion},${where} Node ${process.versions.node}, ${process.platform}-${process.arch}`,
   ];
-  return { exitCode, lines: [`quorate: ${asSentence(message)}`, ...(exitCode === exitFault ? report : [])] };
+  return { exitCode, lines: [...messageLines(message), ...(exitCode === exitFault ? report : [])] };
 };
 
 /** Prints an error to stderr, and returns the exit code. */
 export const sayFailure = (thrown: unknown): number => {
   const { exitCode, lines } = failureLines(thrown);
-  for (const line of lines.slice(0, 2)) complain(line);
+  const wrappedCount = exitCode === exitFault ? 2 : 1;
+  for (const line of lines.slice(0, wrappedCount)) complain(line);
   // The details are not wrapped, so that they can be copied.
-  for (const line of lines.slice(2)) process.stderr.write(`${line}\n`);
+  for (const line of lines.slice(wrappedCount)) process.stderr.write(`${line}\n`);
   return exitCode;
 };
 

@@ -20,6 +20,12 @@ export const usage = (message: string): CliError => new CliError(exitUsage, mess
 /** Something is missing on this machine. The message names the remedy. */
 export const missing = (message: string): CliError => new CliError(exitMissing, message);
 
+/** Begins each line of another program's output in a message. From the first such line on, the command keeps the lines. */
+export const quoteMark = "  | ";
+
+/** Another program's output, for the end of a message. */
+export const quotedLines = (output: string): string => quoteMark + output.replaceAll("\n", `\n${quoteMark}`);
+
 /** How a command failed, as plain data: it crosses worker boundaries. */
 export interface Failure {
   readonly exitCode: number;
