@@ -67,7 +67,19 @@ const settings = optional({
     ),
 });
 
-const postgresFields: Fields<PostgresOptions> = { user: sqlName, database: sqlName, init: optional(aPath), settings };
+const init = optional({
+  words: 'the path of a SQL script, or a program such as { run: "./migrate.js" }',
+  accepts: (value) => aPath.accepts(value) || isObject(value),
+});
+
+const initFields: Fields<Exclude<PostgresOptions["init"], string | undefined>> = {
+  run: programFields.run,
+  ...changeFields,
+  cwd: programFields.cwd,
+  nodeOptions: programFields.nodeOptions,
+};
+
+const postgresFields: Fields<PostgresOptions> = { user: sqlName, database: sqlName, init, settings };
 const redisFields: Fields<RedisOptions> = { settings };
 
 const databases = [
@@ -121,8 +133,9 @@ const check = (where: string, value: unknown, fields: { readonly [name: string]:
 
 const checkDatabase = (where: string, host: unknown, { kind, fields, fixed }: (typeof databases)[number]): void => {
   check(where, host, { [kind]: anObject });
-  const options: RedisOptions = Object(host)[kind];
+  const options: PostgresOptions & RedisOptions = Object(host)[kind];
   check(`${kind} of ${where}`, options, fields);
+  if (isObject(options.init)) check(`init of ${where}`, options.init, initFields);
   const plain = (name: string): string => name.toLowerCase().replaceAll("-", "_");
   const taken = Object.keys(options.settings ?? {}).find((name) => fixed.map(plain).includes(plain(name)));
   if (taken !== undefined) throw new UsageError(`${where} can't set ${taken}, which the simulation decides: remove it`);

@@ -33,8 +33,11 @@ export interface PostgresOptions {
   readonly user?: string;
   /** Default: the user's name. */
   readonly database?: string;
-  /** A script for `psql`, relative to the system's file, such as the output of `pg_dump`. Each run starts from its result. */
-  readonly init?: string;
+  /**
+   * A script for `psql`, relative to the system's file, such as the output of `pg_dump`. Or a program, such as your
+   * migrations, which reaches the server by its host name and must exit with 0. Each run starts from its result.
+   */
+  readonly init?: string | Pick<ProgramHost, "run" | "args" | "env" | "cwd" | "nodeOptions">;
   /** As in `postgresql.conf`. */
   readonly settings?: { readonly [name: string]: string | number | boolean };
 }
