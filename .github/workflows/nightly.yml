@@ -77,3 +77,46 @@ jobs:
         env:
           PART: ${{ matrix.part }}
           QUORATE_ROTATION: ${{ needs.plan.outputs.rotation }}
+
+  databases:
+    name: databases on ${{ matrix.name }}
+    needs: plan
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 45
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - name: arm64
+            runner: ubuntu-24.04-arm
+            debian: bookworm
+            postgres: 15
+          - name: Postgres 17
+            runner: ubuntu-24.04
+            debian: trixie
+            postgres: 17
+    # ci.yml gives the reasons for these options.
+    container:
+      image: buildpack-deps:${{ matrix.debian }}
+      options: --privileged --init
+    env:
+      QUORATE_FIRST_SEED: ${{ needs.plan.outputs.rotation }}
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
+        with:
+          node-version: 24.21.0
+          package-manager-cache: false
+      - name: Install the servers
+        env:
+          DEBIAN_FRONTEND: noninteractive
+          POSTGRES: ${{ matrix.postgres }}
+        run: |
+          apt-get update -qq
+          apt-get install -y -qq --no-install-recommends clang-format clang-tidy "postgresql-$POSTGRES" redis-server
+      - run: npm ci --ignore-scripts
+      - run: node scripts/build.mjs
+      - run: npx vitest run test/programs/databases.slow.test.ts
+      - run: npx vitest run docs.slow -t verify/databases.md
