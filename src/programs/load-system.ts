@@ -6,6 +6,7 @@ import { type Scenario, UsageError } from "../tools/simulator/index.ts";
 import { registerLoader } from "../tools/user-files/import-user-file.ts";
 import { callLoader } from "../tools/user-files/loader-calls.ts";
 import { checkSystem } from "./check-system.ts";
+import { initProgramsOf } from "./databases/init-program.ts";
 import { prepareDatabases } from "./databases/prepare-database.ts";
 import type { Namespace } from "./modules/namespaces.ts";
 import { loadSharedModules } from "./modules/shared-modules.ts";
@@ -49,7 +50,8 @@ const describeSystem = (file: string, wanted: string | undefined) => {
     (exports: Namespace): System["test"] =>
     (sim) =>
       systemsIn(exports).get(name)!.test(sim);
-  return { name, system, plan: { ...system, hosts: hostsOf(file, system), testOf } };
+  const inits = initProgramsOf(file, system.hosts);
+  return { name, system, inits, plan: { ...system, hosts: hostsOf(file, system), testOf } };
 };
 
 /** Loads a file that exports a system. From then on, this thread can simulate programs. */
@@ -58,12 +60,13 @@ export const loadSystem = async (path: string, wanted: string | undefined): Prom
   await loadSharedModules();
   registerLoader();
   installSimulation();
-  const { name, system, plan } = await inNewTurn(() => describeSystem(file, wanted)).catch((thrown: unknown) => {
+  const { name, system, inits, plan } = await inNewTurn(() => describeSystem(file, wanted)).catch((thrown: unknown) => {
     throw thrown instanceof UsageError ? usage(`${path} cannot be loaded: ${thrown.message}`) : thrown;
   });
-  const entries = plan.hosts.flatMap(({ run, startup }) => [run, ...(startup?.realFiles ?? [])]);
+  const programs = [...plan.hosts, ...[...inits.values()].map(({ host }) => host)];
+  const entries = programs.flatMap(({ run, startup }) => [run, ...(startup?.realFiles ?? [])]);
   const hash = callLoader("hash", file, [], entries);
-  const databases = await prepareDatabases(system.hosts, dirname(file));
+  const databases = await prepareDatabases(system.hosts, dirname(file), inits);
   const hosts = plan.hosts.map((host) => ({ ...host, database: databases.get(host.name) }));
   const id = name === "default" ? basename(path) : `${basename(path)}#${name}`;
   // Node's own HTTP code runs inside, so another version of Node may give another run.

@@ -41,14 +41,17 @@ const setupOf = (
   },
 });
 
-/** Runs a system once without faults. */
+/** Runs a system once without faults. With `leadMs`, its wall clocks start that long before those of other runs. */
 export const runCalmly = (
   plan: SystemPlan,
   seed: number,
+  leadMs = 0,
 ): { readonly run: SystemRun; readonly clause: string | undefined } => {
   let run: SystemRun | undefined;
   const setup = setupOf(plan, [], (engine) => {
-    run = new SystemRun(plan, engine, []);
+    const clockMs: typeof engine.clockMs = (node, which) =>
+      engine.clockMs(node, which) - (which === "wall" ? leadMs : 0);
+    run = new SystemRun(plan, { ...engine, clockMs }, []);
     return run;
   });
   const calm = scenario({ id: "calm", title: "calm", model, parameters: {}, setup: () => setup });

@@ -81,6 +81,7 @@ export const programs = {
       "finds a race between single statements",
       "a replay string names",
       "stuck in init",
+      "has failed if it throws",
       "tcp_keepalives",
       "finds a lost update",
       "finds the commit whose reply",
@@ -94,7 +95,14 @@ export const programs = {
   },
   "programs: database servers that fail or stay": {
     sources: ["src/programs/databases/supervisor", "src/programs/databases/tools", "src/programs/databases/turns/"],
-    works: tests(databases, "nothing is left after", "a server can't reach", "the library replaces the waits"),
+    works: tests(
+      databases,
+      "nothing is left after",
+      "a server can't reach",
+      "the library replaces the waits",
+      "Postgres starts for",
+      "a server sees neither",
+    ),
     refuses: tests(databases, "refuses", "is undecided if"),
   },
   "programs: statements in stories": {

@@ -1,9 +1,11 @@
-import { spawnSync } from "node:child_process";
+import { type StdioOptions, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import {
   chmodSync,
+  closeSync,
   mkdirSync,
   mkdtempSync,
+  openSync,
   readdirSync,
   readFileSync,
   readlinkSync,
@@ -19,7 +21,8 @@ import { parseReplay } from "quorate/simulate";
 import { assertHolds } from "quorate/testing";
 import { expect, it, onTestFinished } from "vitest";
 import { compiledLibrary } from "../../src/programs/databases/library.ts";
-import { quorate, startQuorate } from "../e2e/cli/command.ts";
+import { command, quorate, startQuorate } from "../e2e/cli/command.ts";
+import { type Files, writeFiles } from "../support/project.ts";
 import { firstSeed, runsOf } from "../support/scale.ts";
 import { testFolder } from "./like-node.ts";
 import { servedTrace } from "./served-trace.ts";
@@ -256,6 +259,71 @@ it.each([
   expect(await search(withTable, call, { files: { "init.sql": dump } })).toEqual(says(64, remedy)),
 );
 
+it("reports a bad row of a COPY in init with its line", async () => {
+  const files = { "init.sql": "CREATE TABLE t (n int);\nCOPY t FROM stdin;\n1\nx\n\\.\n" };
+  expect(await search(withTable, call, { files })).toEqual(says(64, "init.sql fails", "init.sql:5: ERROR", "line 2"));
+});
+
+const withProgram = `{ postgres: { user: "app", init: {
+  run: "./db/migrate.mjs", cwd: "./db", args: ["steps.sql"], env: { URL: "postgres://app:secret@db/app" }, nodeOptions: ["--env-file=vars"],
+} } }`;
+
+/** A migration program, which ends with `last`. */
+const programFiles = (last: string) => ({
+  "db/vars": "NAME=ann",
+  "db/steps.sql": "CREATE TABLE t (name text, at timestamptz, id uuid DEFAULT gen_random_uuid(), draw float)",
+  "db/migrate.mjs": `import { readFileSync } from "node:fs";
+    import pg from ${pathOf("pg")};
+    const db = new pg.Client(process.env.URL);
+    await db.connect();
+    await db.query(readFileSync(process.argv[2], "utf8"));
+    await db.query("INSERT INTO t (name, at, draw) VALUES ($1, $2, $3)", [process.env.NAME, new Date(), Math.random()]);
+    console.log("migrated");
+    ${last}`,
+});
+
+it("init takes a program, and each run starts from its data", async () => {
+  const test = `const db = await connect("postgres://app@db/app");
+    assert.equal(await value(db, "SELECT string_agg(name, ' ') FROM t"), "ann");
+    assert(await value(db, "SELECT now() - at BETWEEN '9 min' AND '11 min' FROM t"));
+    await db.query("DROP TABLE t; CHECKPOINT"); ${call}`;
+  // The file of a system may import an application, which must not run beside init.
+  const early = 'setTimeout(() => connect("postgres://app@db/app").then((db) => db.query("DELETE FROM t")), 5_000);';
+  const files = {
+    ...programFiles("await db.query('SELECT pg_sleep(20)'); await db.end();"),
+    "system.mjs": systemText(withProgram, test) + early,
+  };
+  expect(await search(withProgram, test, { files })).toEqual(says(0));
+});
+
+it("a program as init gives every command the same data, and its files count in the replay string", () => {
+  const test = `assert.fail(await value(await connect("postgres://app@db/app"), "SELECT t::text FROM t"));`;
+  const cwd = project(withProgram, test);
+  const found = (files: Files) => {
+    writeFiles(cwd, files);
+    const options = ["--runs", "1", "--shrink-steps", "1", "--workers", "1", "--json"];
+    const { stdout } = quorate(["run", "system.mjs", ...options], { cwd });
+    return { row: /\(ann,[^)]*/.exec(stdout)![0], id: parseReplay(JSON.parse(stdout).verdicts[0].replay).scenario };
+  };
+  const files = programFiles("await db.end();");
+  const first = found(files);
+  const edited = found(programFiles("await db.end(); // edited"));
+  expect(edited.row).toBe(first.row);
+  expect(edited.id).not.toBe(first.id);
+  expect(found({ ...files, "db/steps.sql": `${files["db/steps.sql"]}; CREATE TABLE u ()` }).id).not.toBe(first.id);
+});
+
+it.each([
+  ["exits with an error", "process.exit(3);", ["exits with 3"]],
+  ["throws", 'await db.query("TABLE absent");', ["at migrate.mjs:8", "| STATEMENT:  TABLE absent"]],
+  ["never exits", "", ["does not exit within 10 virtual minutes"]],
+  ["starts a process", '(await import("node:child_process")).execSync("true");', ["execSync", "pg_dump"]],
+])("says why a program as init has failed if it %s, with its last lines", async (_, last, texts) =>
+  expect(await search(withProgram, call, { files: programFiles(last) })).toEqual(
+    says(64, "its init ./db/migrate.mjs", "| migrated", ...texts),
+  ),
+);
+
 it("shows the log of a server that is stuck in init", async () => {
   const files = { "init.sql": "SELECT pg_sleep(20);" };
   expect(await search(withTable, call, { files })).toEqual(
@@ -424,6 +492,8 @@ it.each([
   ['{ redis: { settings: { aclfile: "users.acl" } } }', "can't set aclfile"],
   ["{ redis: { settings: { port: 1 } } }", "can't set port"],
   ['{ postgres: { init: "./none.sql" } }', "there is no file"],
+  ['{ postgres: { init: { run: "./none.mjs" } } }', "there is no file"],
+  ['{ postgres: { init: { run: "./system.mjs", arg: [] } } }', 'Did you mean "args"?'],
   ['{ postgres: { init: "./system.mjs" } }', "system.mjs:1: ERROR:  syntax error"],
   ["{ postgres: { settings: { work_mme: 1 } } }", 'unrecognized configuration parameter "work_mme"'],
   ['{ redis: { settings: { apendonly: "yes" } } }', "apendonly"],
@@ -442,6 +512,10 @@ it("refuses to run without the server or a compiler, with the remedy", () => {
   mkdirSync(join(cwd, "bin"));
   writeFileSync(join(cwd, "bin/redis-server"), "#!/bin/sh\n", { mode: 0o755 });
   expect(complaint()).toContain("there is no cc: apt install gcc libc6-dev");
+  writeFileSync(join(cwd, "bin/cc"), "#!/bin/sh\necho too old >&2; exit 1\n", { mode: 0o755 });
+  expect(complaint()).toContain("glibc 2.28 or newer. Its output ends with: | too old");
+  writeFileSync(join(cwd, "bin/redis-server"), "#!/bin/sh\necho no libssl >&2; exit 1\n");
+  expect(complaint()).toContain("--version fails (no libssl): repair its installation");
   expect(readdirSync(join(cwd, "quorate"))).toContain("libraries");
 });
 
@@ -462,6 +536,65 @@ const temporaryFolder = (): string => {
 };
 
 const databaseFolders = (folder: string) => readdirSync(folder).filter((name) => name.startsWith("quorate-database-"));
+
+/** One run of a project. `before` is a command that starts quorate. */
+const runAfter = (before: readonly string[], cwd: string, env: NodeJS.ProcessEnv, stdio: StdioOptions = "pipe") => {
+  const [program, ...args] = [...before, process.execPath, command, "run", "system.mjs", "--runs=1", "--workers=1"];
+  const options = { cwd, stdio, env: { ...process.env, ...env }, encoding: "utf8" } as const;
+  const { status, stdout, stderr } = spawnSync(program!, args, options);
+  return { status, text: stdout + stderr };
+};
+
+it("Postgres starts for a user without a name, and in a terminal that passes on its descriptors", () => {
+  const fd = openSync("/dev/null", "r");
+  onTestFinished(() => closeSync(fd));
+  // Node itself keeps its children from inheriting the descriptors up to the first gap after 15.
+  const stdio: StdioOptions = ["ignore", "pipe", "pipe", ...Array(16).fill("ignore"), ...Array(8).fill(fd)];
+  const cwd = project(postgres, 'await sim.call("select", async () => value(await connect(), "SELECT 1"));');
+  expect(runAfter(["unshare", "--map-user=12345", "--map-group=12345"], cwd, {}, stdio)).toEqual(says(0));
+});
+
+const asRoot = ["unshare", "--map-root-user"];
+
+it.each([
+  [
+    "has no capabilities",
+    [...(process.getuid!() === 0 ? [] : asRoot), "setpriv", "--bounding-set=-all", "--inh-caps=-all"],
+  ],
+  ["is the only user", asRoot],
+])("if root %s, Redis runs, Postgres names the remedy, and no folder stays", async (_, before) => {
+  const TMPDIR = temporaryFolder();
+  expect(runAfter(before, project(redis, call), { TMPDIR })).toEqual(says(0));
+  expect(runAfter(before, project(postgres, call), { TMPDIR })).toEqual(says(69, "CHOWN"));
+  await expect.poll(() => databaseFolders(TMPDIR)).toEqual([]);
+});
+
+/** Runs a system whose Redis is a C program with this body. */
+const runFakeServer = (body: string) => {
+  const folder = temporaryFolder();
+  const headers = ["errno", "stdio", "sys/mman", "unistd"].map((name) => `#include <${name}.h>\n`).join("");
+  const input = `${headers}int main(int count, char **args) { if (count == 2) return 0; ${body} }`;
+  spawnSync("cc", ["-xc", "-", "-o", join(folder, "redis-server")], { input });
+  return runAfter([], project(redis, call), { QUORATE_DATABASE_PATH: folder });
+};
+
+it("a server sees neither the kernel's settings nor MADV_FREE, and its last lines stay whole", () => {
+  const body = String.raw`void *page = mmap(0, 4096, PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+    printf("lacks MADV_FREE: %d\n", madvise(page, 4096, MADV_FREE) < 0 && errno == EINVAL);
+    printf("overcommit: %d\n", fgetc(fopen("/proc/sys/vm/overcommit_memory", "r")));
+    printf("%05000d\n", 7);
+    return 1;`;
+  expect(runFakeServer(body)).toEqual(
+    says(64, `\n  | lacks MADV_FREE: 1\n  | overcommit: -1\n  | ${"7".padStart(5_000, "0")}\n`),
+  );
+});
+
+it("gives up on a start that hangs after ten seconds", () => {
+  const { status, text } = runFakeServer('dprintf(2, "waiting\\n"); pause();');
+  expect({ status, text: text.replace(/\s+/g, " ") }).toEqual(
+    says(64, "does not start", "10 real seconds", "| waiting"),
+  );
+});
 
 it.each(["SIGINT", "SIGKILL"] as const)("nothing is left after %s, even of a server that computes", async (signal) => {
   const TMPDIR = temporaryFolder();

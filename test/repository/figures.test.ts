@@ -208,6 +208,8 @@ const figures: Readonly<Record<string, readonly Figure[]>> = {
     ["at most {1,024} connections", "programs/databases/supervisor.ts", "connectionsMax"],
     ["at most {256 MiB} at once", "programs/databases/supervisor.ts", "sentBytesMax"],
     ["the {ten} virtual seconds", "programs/databases/offline-server.ts", "leadUs", 1e-6],
+    ["the {ten} virtual minutes", "programs/databases/init-program.ts", "leadMs", 1 / 60_000],
+    ["hangs for {ten} real seconds", "programs/databases/offline-server.ts", "startSecondsMax"],
   ],
   "verify/programs.md": [
     ["about {128 MiB} at most", "programs/modules/cached-compiler.ts", "cacheBytesMax"],

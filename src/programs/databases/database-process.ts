@@ -82,7 +82,7 @@ export class DatabaseProcess {
       supervisor.start({
         seed: process.random.word(),
         syncUsMax: machine.syncUsMax,
-        secondsMax: () => secondsMax,
+        secondsMax: () => database.stepSecondsMax ?? secondsMax,
         nowUs: () => machine.nowUs(),
         wallOffsetUs: () => machine.wallOffsetUs(),
         exited: (exit) => this.#exited(exit),

@@ -3,7 +3,7 @@ import { createHash, randomUUID } from "node:crypto";
 import { chmodSync, existsSync, readdirSync, readFileSync, renameSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { missing } from "../../tools/errors/cli-error.ts";
+import { missing, quotedLines } from "../../tools/errors/cli-error.ts";
 import { manifestUrl } from "../../tools/package/built-files.ts";
 import { cacheFolder } from "../cache-folder.ts";
 import { runTool, startOf, type ToolFailure } from "./tools.ts";
@@ -18,8 +18,9 @@ const hasGlibc = (): boolean => Object(process.report.getReport()).header.glibcV
 const whyNotCompiled = ({ message, code }: NodeJS.ErrnoException): string => {
   if (!hasGlibc()) return "glibc, which Alpine and other systems with musl lack: use Debian or Ubuntu.";
   if (code === "ENOENT") return "a C compiler, but there is no cc: apt install gcc libc6-dev.";
-  const remedy = "If a header or a file of libc is missing, apt install libc6-dev. Otherwise make cc a current gcc.";
-  return `a small library, which cc fails to compile:\n${message}\n${remedy}`;
+  const remedy =
+    "If a file of libc is missing, apt install libc6-dev. Otherwise use a current gcc, and glibc 2.28 or newer";
+  return `a small library, which cc fails to compile. ${remedy}. Its output ends with:\n${quotedLines(message)}`;
 };
 
 const compile = async (sources: readonly string[], library: string): Promise<void> => {

@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import { dirname, resolve } from "node:path";
-import { missing, usage } from "../../tools/errors/cli-error.ts";
+import { missing, quotedLines, usage } from "../../tools/errors/cli-error.ts";
 import type { PostgresOptions } from "../system.ts";
 import type { Server, Settings } from "./database.ts";
 import { OfflineServer } from "./offline-server.ts";
@@ -82,12 +82,11 @@ const prepare = async (
   supervisor: Supervisor,
   seed: number,
 ): Promise<string> => {
-  const init = options.init === undefined ? undefined : resolve(folder, options.init);
-  if (init !== undefined && !existsSync(init)) throw usage(`init is ${options.init}, but there is no file ${init}.`);
+  const script = typeof options.init === "string" ? options.init : undefined;
+  const init = script === undefined ? undefined : resolve(folder, script);
+  if (init !== undefined && !existsSync(init)) throw usage(`init is ${script}, but there is no file ${init}.`);
   if (init !== undefined && isArchive(init))
-    throw usage(
-      `init is ${options.init}, which is not plain SQL: convert it with pg_restore --no-owner -f FILE, or gunzip.`,
-    );
+    throw usage(`init is ${script}, which is not plain SQL: convert it with pg_restore --no-owner -f FILE, or gunzip.`);
   const [initdb, psql] = ["initdb", "psql"].map((name) => findTool([name], "postgresql", program)) as [string, string];
   await supervisor.runTool(initdb, [...initdbFlags, "--pgdata=data"]).catch(({ message }: Error) => {
     throw missing(`${initdb} fails (${message}): ${accessRemedy()}.`);
@@ -97,7 +96,7 @@ const prepare = async (
   const command = { program: psql, args: psqlArgs(options, init), folder: init === undefined ? folder : dirname(init) };
   const hash = await runPsql(command, supervisor, server).catch(({ message }: Error) => {
     server.check();
-    throw usage(`${options.init ?? "psql"} fails:\n${[message, ...remediesFor(message)].join("\n")}`);
+    throw usage(`${script ?? "psql"} fails:\n${[quotedLines(message), ...remediesFor(message)].join("\n")}`);
   });
   server.stop();
   return hash;

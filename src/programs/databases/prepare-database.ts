@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { CliError, usage } from "../../tools/errors/cli-error.ts";
+import { CliError, quotedLines, usage } from "../../tools/errors/cli-error.ts";
 import type { DatabaseHost, System } from "../system.ts";
 import type { Server } from "./database.ts";
 import { compiledLibrary } from "./library.ts";
@@ -14,18 +14,31 @@ export interface Database {
   readonly supervisor: Supervisor;
   /** For replay strings: the server's version, and a hash of `init`. */
   readonly id: string;
+  /** The real time that one step may take, if it is not that of a run. */
+  readonly stepSecondsMax?: number;
+}
+
+/** An `init` that is a program. */
+export interface Init {
+  /** Runs it on the kept data, and shuts the server down. Returns a hash of all that it has sent. */
+  run(database: Database, seed: number): Promise<string>;
 }
 
 /** Says what has gone wrong with a server, and adds its log. */
 export const failureText = (name: string, { server, supervisor }: Omit<Database, "id">, what: string): string => {
   const version = `${server.version}${server.isTested ? "" : ", an untested version"}`;
-  return `the host ${name} (${version}) ${what}. Its log ends with:\n${supervisor.log}`;
+  return `the host ${name} (${version}) ${what}. Its log ends with:\n${quotedLines(supervisor.log)}`;
 };
 
 /** Those of the system that this thread has loaded last. It searches one system at a time. */
 const supervisors: Supervisor[] = [];
 
-const prepareDatabase = async (name: string, host: DatabaseHost, folder: string): Promise<Database> => {
+const prepareDatabase = async (
+  name: string,
+  host: DatabaseHost,
+  folder: string,
+  init: Init | undefined,
+): Promise<Database> => {
   checkPlatform(process.platform);
   const server = await ("postgres" in host ? findPostgres(host.postgres, folder) : findRedis(host.redis));
   const supervisor = await Supervisor.spawn(server, await compiledLibrary());
@@ -36,6 +49,10 @@ const prepareDatabase = async (name: string, host: DatabaseHost, folder: string)
     const seed = createHash("sha256").update(name).digest().readUInt32BE();
     const hash = createHash("sha256").update(await server.prepare(supervisor, seed));
     supervisor.keep();
+    if (init !== undefined) {
+      hash.update(await init.run({ server, supervisor, id: "" }, seed));
+      supervisor.keep();
+    }
     return { server, supervisor, id: `${server.version.replace(/[^\w.]/g, "")}-${hash.digest("hex").slice(0, 4)}` };
   } catch (thrown) {
     if (thrown instanceof CliError) throw new CliError(thrown.exitCode, `the host ${name}: ${thrown.message}`);
@@ -47,10 +64,12 @@ const prepareDatabase = async (name: string, host: DatabaseHost, folder: string)
 export const prepareDatabases = async (
   hosts: System["hosts"],
   folder: string,
+  inits: ReadonlyMap<string, Init>,
 ): Promise<ReadonlyMap<string, Database>> => {
   for (const supervisor of supervisors.splice(0)) supervisor.close();
   const databases = new Map<string, Database>();
   for (const [name, host] of Object.entries(hosts))
-    if ("postgres" in host || "redis" in host) databases.set(name, await prepareDatabase(name, host, folder));
+    if ("postgres" in host || "redis" in host)
+      databases.set(name, await prepareDatabase(name, host, folder, inits.get(name)));
   return databases;
 };

@@ -398,6 +398,7 @@ static void execute(const Command *command) {
   set_time(command);
   switch ((CommandKind)command->kind) {
     case KEEP:
+      remove_tree(AT_FDCWD, "template");
       if (rename("data", "template") != 0) fail("rename");
       break;
     case RESTORE:
