@@ -223,7 +223,7 @@ it("is undecided if a host fails at every start, but not if it fails once", asyn
   const failing = (condition: string): string => `${answers} import fs from "node:fs";
     if (process.argv[2] && ${condition}) { fs.writeFileSync("/tmp/seen", ""); console.log("no key"); process.exit(1); }`;
   expect(await search(failing("true"), call, hosts)).toEqual(
-    says(2, "other exits with an error at every start, without any fault. Its last lines are: > no key"),
+    says(2, "other exits with an error at every start, without any fault. Its output ends with: | no key"),
   );
   expect(await search(failing('!fs.existsSync("/tmp/seen")'), call, hosts)).toEqual(holds);
 });
@@ -340,7 +340,7 @@ it.each(["await sim.healed();", ""])(
     const line = `[Nest] 100 - 01/15/2027, 8:00:00 AM ERROR [ExceptionHandler] ${"long ".repeat(20)}SECRET is missing`;
     const program = `console.log("\\x1b[31m${line}\\x1b[39m\\n    at start (/a.js:1:1)\\nbye"); process.exit(1);`;
     expect(await search(program, call + end, "faults: { crashes: 1 }", "", 100)).toEqual(
-      says(2, `without any fault. Its last lines are: > ${line} > bye 1 random run`),
+      says(2, `without any fault. Its output ends with: | ${line} | bye 1 random run`),
     );
   },
 );
@@ -395,7 +395,7 @@ it("is violated by a program that never starts again after a crash", async () =>
   expect(result).toEqual(
     says(
       1,
-      "the host api exits with an error at every start, although all faults are over. Its last lines are: > locked",
+      "the host api exits with an error at every start, although all faults are over. Its output ends with: | locked",
     ),
   );
   expect(result.text).toMatch(/is killed.*\d+ rows of further failed starts/);

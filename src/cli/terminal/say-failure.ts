@@ -2,6 +2,7 @@ import { isAccessRefusal } from "../../service/replication/access-control.ts";
 import { packageVersion } from "../../service/wire/package-version.ts";
 import { type Failure, failureOf, quoteMark } from "../../tools/errors/cli-error.ts";
 import { exitFault, exitUsage } from "../../tools/errors/exit-code.ts";
+import { escapeControls } from "../../tools/reports/text/terminal-text.ts";
 import { placeOfException } from "../../tools/simulator/engine/exception-text.ts";
 import { complain } from "./terminal.ts";
 
@@ -21,7 +22,13 @@ const messageLines = (message: string): readonly string[] => {
   const quoteAt = message.indexOf(`\n${quoteMark}`);
   if (quoteAt < 0) return [`quorate: ${asSentence(message)}`];
   const sentence = asSentence(message.slice(0, quoteAt)).replace(/:\.$/, ":");
-  return [`quorate: ${sentence}`, ...message.slice(quoteAt + 1).split("\n")];
+  return [
+    `quorate: ${sentence}`,
+    ...message
+      .slice(quoteAt + 1)
+      .split("\n")
+      .map(escapeControls),
+  ];
 };
 
 /** An error as one sentence. For an internal error, also a request to report it, and the details that a report needs. */

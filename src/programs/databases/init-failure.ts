@@ -1,6 +1,6 @@
 // Says why an `init` that is a program has failed.
-import { stripVTControlCharacters } from "node:util";
 import { quotedLines } from "../../tools/errors/cli-error.ts";
+import { lastLinesText } from "../run/last-lines.ts";
 import type { Exit } from "../system.ts";
 
 type Cause =
@@ -13,18 +13,6 @@ type Cause =
 type InitFailure = Cause & { readonly output: string };
 
 export type InitEnd = InitFailure | { readonly kind: "done" };
-
-const linesMax = 12;
-
-/** Stack frames, and the empty fields of a driver's error. They would crowd out its message. */
-const noise = /^\s+(?:at .*(?:\d|\)| \{)|\w+: undefined,?)$|^\s*$/;
-
-const lastLinesOf = (output: string): string =>
-  stripVTControlCharacters(output)
-    .split("\n")
-    .filter((line) => !noise.test(line))
-    .slice(-linesMax)
-    .join("\n");
 
 const dumpRemedy = "run it outside, and give the output of pg_dump as init";
 
@@ -43,11 +31,9 @@ const causeText = (cause: Cause): string => {
   }
 };
 
-export const initFailureText = (file: string, failure: InitFailure, serverLog: string): string => {
-  const lines = lastLinesOf(failure.output);
-  return [
+export const initFailureText = (file: string, failure: InitFailure, serverLog: string): string =>
+  [
     `its init ${file} ${causeText(failure)}.`,
-    lines === "" ? "It has printed nothing." : `Its output ends with:\n${quotedLines(lines)}`,
+    lastLinesText(failure.output),
     `The server's log ends with:\n${quotedLines(serverLog)}`,
   ].join("\n");
-};

@@ -30,7 +30,7 @@ const prepare = async (supervisor: Supervisor, seed: number): Promise<string> =>
   const [, clock] = /monotonic_clock:(?!POSIX)(.*)/.exec(info) ?? [];
   if (clock !== undefined)
     throw new Error(
-      `reads a clock that can't be simulated (${clock}), so it needs another build: on arm64, use Redis 7 or 8.0`,
+      `reads a clock that can't be simulated (${clock}), so it needs another build: on arm64, use Redis 7`,
     );
   server.stop();
   return "";

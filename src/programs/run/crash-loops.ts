@@ -1,9 +1,7 @@
-import { stripVTControlCharacters } from "node:util";
 import type { NodeId } from "../../model/index.ts";
-import { shortened } from "../shortened.ts";
 import type { Exit } from "../system.ts";
 import type { Outcomes } from "./calls.ts";
-import { logLineText } from "./log-line.ts";
+import { lastLinesText } from "./last-lines.ts";
 import type { Machine } from "./machine.ts";
 
 /** How the processes of one host have ended. */
@@ -35,25 +33,12 @@ const noExits: Readonly<Exits> = {
 const hasWorked = (machine: Machine, { hasFinished, failingUsMax, otherUsMax }: Exits): boolean =>
   hasFinished || Math.max(otherUsMax, machine.lifeUs) > 1.5 * failingUsMax + 10_000;
 
-const linesShownMax = 8;
-const lineLengthMax = 500;
 /** A program gets this many starts, a second apart, to wait for the others. Loading a large one is costly. */
 const failedStartsMax = 10;
 
-/** Leaves out stack frames. */
-const lastLinesOf = ({ latestOutput }: Machine): readonly string[] =>
-  stripVTControlCharacters(latestOutput)
-    .split("\n")
-    .filter((line) => /\w/.test(line) && !/^\s+at /.test(line))
-    .slice(-linesShownMax)
-    .map((line) => shortened(logLineText(line.trim()), lineLengthMax));
-
 /** `when` is a clause such as "although all faults are over". */
-export const crashLoopText = (machine: Machine, when: string): string => {
-  const lines = lastLinesOf(machine);
-  const output = lines.length === 0 ? "It prints nothing" : ["Its last lines are:", ...lines].join("\n> ");
-  return `the host ${machine.name} exits with an error at every start, ${when}. ${output}`;
-};
+export const crashLoopText = ({ name, latestOutput }: Machine, when: string): string =>
+  `the host ${name} exits with an error at every start, ${when}. ${lastLinesText(latestOutput)}`;
 
 const failedStartText = (machine: Machine): string => crashLoopText(machine, "without any fault");
 
