@@ -22,6 +22,7 @@ const commandEntries = [
   "cli/workers/process-main",
   "cli/workers/search-worker",
   "tools/user-files/module-hooks",
+  "programs/modules/addon-worker",
 ];
 
 /** What tests and scripts of this repository call in their own process, so that it shares its modules with the entries above. */

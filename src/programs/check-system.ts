@@ -37,11 +37,21 @@ const changeFields: Fields<Pick<ProgramHost, "args" | "env">> = {
   }),
 };
 
+/** A relative key would name a different file in each folder, also inside packages. */
+const standIns = optional({
+  words: 'an object from names of modules (not paths) to files, such as { sharp: "./fake-sharp.cjs" }',
+  accepts: (value) =>
+    isObject(value) &&
+    !Array.isArray(value) &&
+    Object.entries(value).every(([specifier, file]) => !/^\.{0,2}(?:\/|$)/.test(specifier) && aPath.accepts(file)),
+});
+
 const programFields: Fields<ProgramHost> = {
   run: aPath,
   ...changeFields,
   cwd: optional(aPath),
   nodeOptions: optional(texts),
+  standIns,
   disk: optional({ words: 'an absolute path, such as "/data"', accepts: (value) => /^\/./.test(String(value)) }),
   restart: optional({
     words: '"always", "on-failure" or "never"',
@@ -104,6 +114,7 @@ const faultFields: Fields<SystemFaults> = {
 
 const systemFields: Fields<System> = {
   hosts: anObject,
+  standIns,
   faults: optional(anObject),
   timeoutMs: optional(duration),
   linearizable: optional({

@@ -11,7 +11,7 @@ import { prepareDatabases } from "./databases/prepare-database.ts";
 import type { Namespace } from "./modules/namespaces.ts";
 import { loadSharedModules } from "./modules/shared-modules.ts";
 import { installSimulation } from "./node/install.ts";
-import { hostsOf } from "./run/hosts.ts";
+import { codeFilesOf, hostsOf, readerOf } from "./run/hosts.ts";
 import { isSystem, type System } from "./system.ts";
 import { runCalmly, systemScenario } from "./system-scenario.ts";
 import { enclosureOf, inNewTurn } from "./system-tasks.ts";
@@ -36,7 +36,7 @@ const readSystems = (file: string): ReadonlyMap<string, System> => {
   const testOf = (exports: Namespace) => () => {
     systems = systemsIn(exports);
   };
-  const { run, clause } = runCalmly({ hosts: hostsOf(file, { hosts: {} }), testOf }, 1);
+  const { run, clause } = runCalmly({ hosts: [readerOf(file)], testOf }, 1);
   if (systems === undefined || clause !== undefined) throw new UsageError(run.testError ?? clause!);
   return systems;
 };
@@ -64,8 +64,7 @@ export const loadSystem = async (path: string, wanted: string | undefined): Prom
     throw thrown instanceof UsageError ? usage(`${path} cannot be loaded: ${thrown.message}`) : thrown;
   });
   const programs = [...plan.hosts, ...[...inits.values()].map(({ host }) => host)];
-  const entries = programs.flatMap(({ run, startup }) => [run, ...(startup?.realFiles ?? [])]);
-  const hash = callLoader("hash", file, [], entries);
+  const hash = callLoader("hash", file, [], programs.flatMap(codeFilesOf));
   const databases = await prepareDatabases(system.hosts, dirname(file), inits);
   const hosts = plan.hosts.map((host) => ({ ...host, database: databases.get(host.name) }));
   const id = name === "default" ? basename(path) : `${basename(path)}#${name}`;

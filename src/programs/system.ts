@@ -11,6 +11,8 @@ export interface ProgramHost {
   readonly cwd?: string;
   /** Node's options `--import`, `--require`, `-r`, `--env-file` and `--env-file-if-exists`, with paths from `cwd`. */
   readonly nodeOptions?: readonly string[];
+  /** Files to load in place of modules, as `standIns` of the system. These take precedence. */
+  readonly standIns?: { readonly [specifier: string]: string };
   /** A folder that exists from the start. If it is set, only files in it get damaged. */
   readonly disk?: string;
   /** Whether the program starts again a second after it has ended by itself. Default: `on-failure`. */
@@ -125,6 +127,11 @@ export interface Simulator {
 export interface System {
   /** By host name. They start in this order, 100 ms apart. */
   readonly hosts: { readonly [name: string]: ProgramHost | ClusterHosts | DatabaseHost };
+  /**
+   * Files that the test and all programs load in place of modules, also inside packages. A key is the exact text of an
+   * `import` or `require`, and its file is relative to the system's file: `{ sharp: "./fake-sharp.cjs" }`.
+   */
+  readonly standIns?: { readonly [specifier: string]: string };
   /** Default: one crash, partition, reset, delay and pause. */
   readonly faults?: SystemFaults;
   /** How long a call may take after the latest fault. Default: 120,000. */

@@ -7,6 +7,7 @@ import { NameJournal, type Naming } from "./name-journal.ts";
 import type { Originals } from "./originals.ts";
 import { type Place, walkPath } from "./path-walk.ts";
 import { Space } from "./space.ts";
+import type { Watch } from "./watches.ts";
 
 /** What a disk needs of its machine. */
 export interface DiskSite {
@@ -33,6 +34,7 @@ const devices = {
 } as const;
 
 export class FileSystem {
+  readonly watches: Set<Watch> = new Set();
   readonly #site: DiskSite;
   readonly #root: DirectoryInode;
   readonly #journal = new NameJournal();
@@ -165,7 +167,13 @@ export class FileSystem {
       directory.modifiedMs = atMs;
       directory.changedMs = atMs;
     }
+    for (const [directory, name] of namings) this.tellWatches(directory.entries.get(name));
     this.#journal.add(atMs, namings.map((naming) => this.#name(naming)).reverse());
+    for (const [, , inode] of namings) this.tellWatches(inode);
+  }
+
+  tellWatches(changed: Inode | undefined): void {
+    if (changed !== undefined) for (const watch of this.watches) watch(changed);
   }
 
   #name([directory, name, inode]: Naming): Naming {
@@ -196,6 +204,7 @@ export class FileSystem {
     file.modifiedMs = nowMs;
     file.changedMs = nowMs;
     file.isWritten = true;
+    this.tellWatches(file);
     if (!this.#dirty.has(file)) this.#dirty.set(file, file.modifiedMs);
     return result;
   }

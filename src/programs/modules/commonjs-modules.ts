@@ -1,19 +1,24 @@
 // `require`, and the cache of the modules that it has loaded.
-import { isBuiltin } from "node:module";
-import { dirname, join, resolve } from "node:path";
-import { refuse, wrongType } from "../node/patch.ts";
-import { outside, running } from "../process/simulated-process.ts";
-import { type CompiledFile, resolvedRequire, searchFolders } from "./compiled-files.ts";
-import { resolveOnHost } from "./host-files.ts";
-import { isOptionalAddon, missingAddon } from "./optional-addons.ts";
+import { dirname } from "node:path";
+import { running } from "../process/simulated-process.ts";
+import { type CompiledFile, searchFolders } from "./compiled-files.ts";
+import { findRequired } from "./find-required.ts";
+import { RequireExtensions } from "./require-extensions.ts";
+import {
+  defineRequireHooks,
+  type RequireHooks,
+  type Requirer,
+  type ResolveOptions,
+  resolveFilename,
+} from "./require-hooks.ts";
 
 interface CommonJsModule {
   readonly id: string;
   readonly filename: string;
   readonly path: string;
-  readonly parent: CommonJsModule | null;
+  readonly parent: Requirer | null;
   readonly children: unknown[];
-  readonly paths: readonly string[];
+  paths: readonly string[];
   exports: unknown;
   loaded: boolean;
   require?: unknown;
@@ -28,87 +33,75 @@ export interface CommonJsSite {
   importerOf(path: string): unknown;
 }
 
-export const noHooks = "hooks can't change how modules are loaded; run the program without the hook";
-
-const find = (specifier: unknown, importer: string): string => {
-  if (typeof specifier !== "string") throw wrongType("id", "string");
-  try {
-    const path = outside(() => resolvedRequire(specifier, importer));
-    if (!outside(() => isOptionalAddon(specifier, importer, path))) return path;
-    running().machine.leaveOut(`the optional native addon ${specifier}`);
-    throw missingAddon(specifier);
-  } catch (error) {
-    const path = resolveOnHost(specifier, importer, ["", ".js", ".json", "/index.js", "/index.json"]);
-    if (path === undefined) throw error;
-    return path;
-  }
-};
-
-const findFrom = (specifier: string, [folder = "/", ...others]: readonly string[]): string => {
-  try {
-    return find(specifier, join(resolve(running().folder, folder), "index.js"));
-  } catch (error) {
-    if (others.length === 0) throw error;
-    return findFrom(specifier, others);
-  }
-};
-
-const newModule = (id: string, filename: string, parent: CommonJsModule | null): CommonJsModule => {
+const newModule = (id: string, filename: string, parent: Requirer | null): CommonJsModule => {
   const path = dirname(filename);
   return { id, filename, path, parent, children: [], paths: [...searchFolders(path)], exports: {}, loaded: false };
 };
 
 export class CommonJsModules {
   readonly cache: { [path: string]: CommonJsModule } = Object.create(null);
-  /** The value of `require.extensions`. A handler does no harm until a file needs it. */
-  readonly extensions: object = Object.create(null);
+  readonly extensions: RequireExtensions = new RequireExtensions();
   /** The value of `require.main`. */
   main: object | undefined;
   readonly #site: CommonJsSite;
+  /** The program's `Module`, if it has a hook. Without one, `require` takes a shorter way. */
+  #hooks: () => RequireHooks | undefined = () => undefined;
 
   constructor(site: CommonJsSite) {
     this.#site = site;
   }
 
-  requireOf(importer: string, parent: CommonJsModule | null): object {
-    const resolve = (specifier: string, options?: { readonly paths?: readonly string[] }): string => {
-      if (isBuiltin(specifier)) return specifier;
-      return options?.paths === undefined ? find(specifier, importer) : findFrom(specifier, options.paths);
+  /** From now on, the program may replace the functions of this `Module`. */
+  allowHooks(Module: RequireHooks): void {
+    const isHooked = defineRequireHooks(Module, (path, parent) => this.require(path, parent));
+    this.#hooks = () => (isHooked() ? Module : undefined);
+  }
+
+  requireOf(importer: string, parent: Requirer | null): (specifier: string) => unknown {
+    const requirer = (): Requirer => parent ?? newModule(importer, importer, null);
+    const resolve = (specifier: string, options?: ResolveOptions): string => {
+      const hooks = this.#hooks();
+      if (hooks === undefined) return resolveFilename(specifier, { filename: importer }, false, options);
+      return hooks._resolveFilename(specifier, requirer(), false, options);
     };
     resolve.paths = () => [...searchFolders(dirname(importer))];
-    const require = (specifier: unknown): unknown => this.require(find(specifier, importer), parent);
-    Object.assign(require, { resolve, cache: this.cache, extensions: this.extensions });
+    const require = (specifier: string): unknown => {
+      const hooks = this.#hooks();
+      if (hooks === undefined) return this.require(findRequired(specifier, importer), parent);
+      return hooks.prototype.require.call(requirer(), specifier);
+    };
+    Object.assign(require, { resolve, cache: this.cache, extensions: this.extensions.handlers });
     return Object.defineProperty(require, "main", { get: () => this.main });
   }
 
-  require(path: string, parent: CommonJsModule | null): unknown {
+  require(path: string, parent: Requirer | null): unknown {
     if (path in this.cache) return this.cache[path]!.exports;
-    const hooked = Object.keys(this.extensions).find((extension) => path.endsWith(extension));
-    if (hooked !== undefined) refuse(`require.extensions for ${hooked}`, noHooks);
+    this.extensions.refuseIfHandled(path);
     const file = this.#site.fileAt(path);
     if (file === undefined) return this.#site.provided(path);
     if (file.kind === "module") return this.#site.requireEsModule(path);
     const module = this.#add(path, parent);
     const { exports, require } = module;
     try {
-      if (file.kind === "json") module.exports = file.value();
+      if (file.kind !== "commonjs") module.exports = file.value();
       else file.body.call(exports, exports, require, module, path, module.path, this.#site.importerOf(path));
       module.loaded = true;
     } finally {
       if (!module.loaded) delete this.cache[path];
     }
-    parent?.children.push(module);
+    parent?.children?.push(module);
     return module.exports;
   }
 
   /** Does what `--require` does. The module gets a parent, since some modules take the lack of one for being main. */
   preload(specifier: string, importer: string): void {
-    this.require(find(specifier, importer), newModule("internal/preload", importer, null));
+    this.requireOf(importer, newModule("internal/preload", importer, null))(specifier);
   }
 
-  #add(filename: string, parent: CommonJsModule | null): CommonJsModule {
+  #add(filename: string, parent: Requirer | null): CommonJsModule {
     const isMain = filename === running().command.file;
     const module = newModule(isMain ? "." : filename, filename, parent);
+    module.paths = this.#hooks()?._nodeModulePaths(module.path) ?? module.paths;
     if (isMain) this.main = module;
     if (isMain) Object.assign(running().events, { mainModule: module });
     module.require = this.requireOf(filename, module);

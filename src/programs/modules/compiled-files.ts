@@ -34,6 +34,8 @@ export type ModuleBody = (
 
 export type CompiledFile =
   | { readonly kind: "json"; readonly value: () => unknown }
+  /** A module whose exports the simulation makes. */
+  | { readonly kind: "simulated"; readonly value: () => unknown }
   | { readonly kind: "commonjs"; readonly body: NodeFunction; readonly isStrict: boolean }
   | {
       readonly kind: "module";
@@ -104,7 +106,7 @@ export const compiledFile: (path: string) => CompiledFile | RefusedFile = rememb
 });
 
 /** `node:NAME` if a specifier names a built-in module. */
-const builtinPath = (specifier: string): string | undefined => {
+export const builtinPath = (specifier: string): string | undefined => {
   if (isBuiltin(specifier)) return `node:${specifier.replace(/^node:/, "")}`;
   if (!specifier.startsWith("node:")) return undefined;
   throw Object.assign(new Error(`No such built-in module: ${specifier}`), { code: "ERR_UNKNOWN_BUILTIN_MODULE" });

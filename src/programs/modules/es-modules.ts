@@ -15,6 +15,8 @@ import {
   newNamespace,
   sealExports,
 } from "./namespaces.ts";
+import { noteImport } from "./stand-in-advice.ts";
+import { standInFor } from "./stand-ins.ts";
 
 /** What `import` needs of the other kinds of module. */
 export interface EsModuleSite {
@@ -34,7 +36,7 @@ interface Linked extends Evaluable {
   required?: unknown;
 }
 
-const find = (specifier: string, importer: string): ImportTarget => {
+const findReal = (specifier: string, importer: string): ImportTarget => {
   try {
     return outside(() => resolvedImport(specifier, importer));
   } catch (error) {
@@ -44,11 +46,18 @@ const find = (specifier: string, importer: string): ImportTarget => {
   }
 };
 
+const find = (specifier: string, importer: string): ImportTarget => {
+  const standIn = standInFor(specifier, importer);
+  const target = standIn === undefined ? findReal(specifier, importer) : { path: standIn, query: "" };
+  noteImport(specifier, importer, target.path);
+  return target;
+};
+
 const metaOf = ({ path, query }: ImportTarget): object => {
   const url = pathToFileURL(path).href + query;
   const resolve = (specifier: string): string => {
     if (/^\.{0,2}\//.test(specifier)) return new URL(specifier, url).href;
-    const found = outside(() => resolvedImport(specifier, path)).path;
+    const found = standInFor(specifier, path) ?? outside(() => resolvedImport(specifier, path)).path;
     return found.startsWith("/") ? pathToFileURL(found).href : found;
   };
   const main = "main" in import.meta && { main: path === running().command.file };

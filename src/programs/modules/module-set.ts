@@ -1,17 +1,18 @@
 // The modules of one process. They are compiled once in a thread, and evaluated for each start of a program.
 import { basename } from "node:path";
-import { fileURLToPath } from "node:url";
 import { builtinOf } from "../node/builtins.ts";
 import { watchImplicitGlobals } from "../node/globals.ts";
-import { builtin } from "../node/node-internals.ts";
-import { refuse, refusing } from "../node/patch.ts";
+import { refuse } from "../node/patch.ts";
 import { outside, perProcess, running } from "../process/simulated-process.ts";
-import { CommonJsModules, noHooks } from "./commonjs-modules.ts";
+import { CommonJsModules } from "./commonjs-modules.ts";
 import { type CompiledFile, compiledFile, preloaderIn } from "./compiled-files.ts";
 import { loadEnvFiles } from "./env-files.ts";
 import { EsModules } from "./es-modules.ts";
+import { hashingAddonAt, isHashingAddon } from "./hashing-addons.ts";
 import { hostFileAt } from "./host-files.ts";
+import { moduleClass } from "./module-class.ts";
 import { exportValue, type Namespace, newNamespace } from "./namespaces.ts";
+import { isThreadStream, threadStreamClass } from "./pino-transport.ts";
 import { sharedModules } from "./shared-modules.ts";
 
 const writtenFile = (path: string, text: string): CompiledFile =>
@@ -19,56 +20,27 @@ const writtenFile = (path: string, text: string): CompiledFile =>
     ? { kind: "json", value: () => JSON.parse(text.replace(/^\uFEFF/, "")) }
     : refuse(`code from the simulated disk (${basename(path)})`, "create the file before you start quorate");
 
+const addonAt = (path: string): CompiledFile =>
+  outside(() => isHashingAddon(path))
+    ? { kind: "simulated", value: () => hashingAddonAt(path) }
+    : refuse(
+        `the native addon ${path.split("/node_modules/").at(-1)}`,
+        "of all addons, only those of the packages bcrypt and argon2 can run inside",
+        path,
+      );
+
 const fileAt = (path: string): CompiledFile | undefined => {
   if (path.startsWith("node:") || sharedModules.has(path)) return undefined;
-  if (path.endsWith(".node"))
-    refuse(
-      `the native addon ${path.split("/node_modules/").at(-1)}`,
-      "only JavaScript and WebAssembly can run inside. If the addon is optional, switch it off or uninstall it",
-    );
+  if (path.endsWith(".node")) return addonAt(path);
   if (!path.startsWith("/")) refuse(`an import of ${path.slice(0, 40)}`, "import a file");
   const onHost = hostFileAt(path);
   if (onHost.kind === "written") return writtenFile(path, onHost.text);
   if (onHost.kind === "missing")
     throw Object.assign(new Error(`Cannot find module '${path}'`), { code: "MODULE_NOT_FOUND" });
+  if (isThreadStream(path)) return { kind: "simulated", value: threadStreamClass };
   const file = outside(() => compiledFile(path));
   if (file.kind === "commonjs" && !file.isStrict) watchImplicitGlobals();
   return file.kind === "refused" ? refuse(file.what, file.remedy) : file;
-};
-
-/** Packages replace these functions to hook into `require`, which never calls them here. */
-const refuseHooks = (label: string, owner: object, names: readonly string[]): void => {
-  for (const name of names) {
-    const refused = refusing(`${label}.${name}`, noHooks);
-    Object.defineProperty(owner, name, { get: () => refused, set: refused });
-  }
-};
-
-/** `node:module`, without the means to change how modules are loaded. */
-const moduleModule = (commonJs: CommonJsModules, es: EsModules): object => {
-  const { builtinModules, constants, isBuiltin, SourceMap } = builtin("module");
-  const createRequire = (from: string | URL) =>
-    commonJs.requireOf(String(from).startsWith("file:") ? fileURLToPath(from) : String(from), null);
-  const Module = Object.assign(refusing("new Module"), builtinOf("module"));
-  const idle = {
-    enableCompileCache: () => ({ status: 3 }),
-    findSourceMap: () => undefined,
-  };
-  const own = {
-    Module,
-    builtinModules,
-    ...(constants !== undefined && { constants }),
-    globalPaths: [],
-    _pathCache: {},
-    isBuiltin,
-    SourceMap,
-    createRequire,
-    syncBuiltinESMExports: () => es.syncBuiltins(),
-  };
-  Object.assign(Module, own, idle, { _cache: commonJs.cache, _extensions: commonJs.extensions });
-  refuseHooks("Module", Module, ["_load", "_resolveFilename", "_findPath", "wrap"]);
-  refuseHooks("Module.prototype", Module.prototype, ["require", "load", "_compile"]);
-  return Module;
 };
 
 const preloadedBy = (option: "require" | "import"): readonly string[] =>
@@ -98,7 +70,7 @@ class ModuleSet {
   builtin(name: string): unknown {
     if (name === "process" || name === "console") return globalThis[name];
     if (name !== "module") return builtinOf(name);
-    this.#moduleModule ??= moduleModule(this.#commonJs, this.#es);
+    this.#moduleModule ??= moduleClass(this.#commonJs, this.#es);
     return this.#moduleModule;
   }
 

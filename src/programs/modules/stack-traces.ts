@@ -150,12 +150,18 @@ export const simulateStackTraces = (): void => {
 
 const shortPath = (path: string): string => (isInPackage(path) ? path.split("/node_modules/").at(-1)! : basename(path));
 
+const framesIn = (error: unknown): readonly RegExpExecArray[] => [
+  ...String(Object(error).stack ?? "").matchAll(
+    /^\s+at (?!.*\(eval at )(?:.*? \(|async )?((?:webpack:)?\/.*):(\d+):\d+\)?$/gm,
+  ),
+];
+
+/** The path of the file in which an error began, or "". */
+export const innermostFileOf = (error: unknown): string => framesIn(error)[0]?.[1] ?? "";
+
 /** The user's innermost line in a stack trace, as `shop.ts:12`, and the package's line if the error began in one. */
 export const placeOf = (error: unknown): string => {
-  const stack = String(Object(error).stack ?? "");
-  const places = [
-    ...stack.matchAll(/^\s+at (?!.*\(eval at )(?:.*? \(|async )?((?:webpack:)?\/.*):(\d+):\d+\)?$/gm),
-  ].map(([, path, line]) => ({
+  const places = framesIn(error).map(([, path, line]) => ({
     isUsers: isUsersFile(path!),
     text: `${shortPath(path!)}:${line}`,
   }));

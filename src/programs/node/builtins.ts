@@ -12,6 +12,8 @@ const replacements: { readonly [module: string]: object } = {
   perf_hooks: { ...performanceClasses, ...performanceFunctions },
   // `fork` is refused, so no event ever comes.
   cluster: { isPrimary: true, isMaster: true, isWorker: false, ...idleEmitter },
+  inspector: { url: () => undefined },
+  "inspector/promises": { url: () => undefined },
   tls: { TLSSocket },
   vm: { Script, createScript: (code: string, options?: string) => new Script(code, options) },
   worker_threads: {
@@ -19,6 +21,7 @@ const replacements: { readonly [module: string]: object } = {
     threadId: 0,
     parentPort: null,
     workerData: null,
+    getEnvironmentData: () => undefined,
     markAsUncloneable: () => undefined,
     markAsUntransferable: () => undefined,
   },

@@ -1,7 +1,8 @@
 // Replaces Node's functions for simulated processes. Outside of a process, they work as before.
 import { getSystemErrorMap } from "node:util";
-import { placeOf } from "../modules/stack-traces.ts";
-import { current, running } from "../process/simulated-process.ts";
+import { innermostFileOf, placeOf } from "../modules/stack-traces.ts";
+import { packageImports, standInAdvice } from "../modules/stand-in-advice.ts";
+import { current, outside, running } from "../process/simulated-process.ts";
 
 /** A function of Node, as a program may call it. */
 // biome-ignore lint/suspicious/noExplicitAny: Node's functions have many overloads, and programs call them untyped.
@@ -51,21 +52,41 @@ export const patchProperty = (owner: object, name: string, get: NodeFunction, se
 /** Enough to reach the user's line from deep inside a package. */
 const framesMax = 100;
 
-/**
- * Makes the run undecided, and throws. It stays undecided if the program catches the error, since the program would
- * then take a path that it never takes on real Node.
- */
-export const refuse = (what: string, remedy?: string): never => {
+interface Refuser {
+  readonly error: Error;
+  /** Makes the run undecided, whichever process is running by then. */
+  escape(remedy?: string, file?: string): void;
+}
+
+/** Notes the running process and its line, for a refusal now or later. */
+export const refuserHere = (what: string): Refuser => {
   const { stackTraceLimit } = Error;
   Error.stackTraceLimit = framesMax;
   const error = new Error(`${what} is not simulated`);
   Error.stackTraceLimit = stackTraceLimit;
-  const { machine, isAlive } = running();
-  const place = placeOf(error);
-  const where = place === "" ? "" : ` at ${place}`;
-  if (isAlive)
-    machine.escape(`${machine.name} uses ${what}${where}, which is not simulated${remedy ? `: ${remedy}` : ""}`);
-  throw error;
+  const { machine, command } = running();
+  const { standIns } = command;
+  const imports = packageImports();
+  return {
+    error,
+    escape(remedy, file = innermostFileOf(error)) {
+      const place = placeOf(error);
+      const where = place === "" ? "" : ` at ${place}`;
+      const why = `${machine.name} uses ${what}${where}, which is not simulated${remedy ? `: ${remedy}` : ""}`;
+      const advice = standIns && outside(() => standInAdvice(imports, standIns, file));
+      machine.escape(advice === undefined ? why : `${why}. ${advice}`);
+    },
+  };
+};
+
+/**
+ * Makes the run undecided, and throws. It stays undecided if the program catches the error, since the program would
+ * then take a path that it never takes on real Node. `file` is the cause, if that is not the calling code.
+ */
+export const refuse = (what: string, remedy?: string, file?: string): never => {
+  const refuser = refuserHere(what);
+  if (running().isAlive) refuser.escape(remedy, file);
+  throw refuser.error;
 };
 
 /** A chainable method that does nothing. */

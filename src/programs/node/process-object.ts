@@ -136,6 +136,7 @@ const methods = {
   geteuid: root,
   getgid: root,
   getegid: root,
+  getgroups: () => [0],
   setSourceMapsEnabled(isEnabled: unknown) {
     if (typeof isEnabled !== "boolean") throw wrongType("enabled", "boolean");
     sourceMaps().isEnabled = isEnabled;
@@ -143,6 +144,12 @@ const methods = {
   hasUncaughtExceptionCaptureCallback: () => false,
   loadEnvFile: refusing("process.loadEnvFile", "set env for the host"),
 };
+
+/** Packages with native addons ask it for the C library. The simulated machine has glibc. */
+const newReport = (): object => ({
+  getReport: () => ({ header: { glibcVersionRuntime: "2.36" }, sharedObjects: [] }),
+  writeReport: refusing("process.report.writeReport"),
+});
 
 const zoneOf = (timeZone?: string): string => new Intl.DateTimeFormat("en", { timeZone }).resolvedOptions().timeZone;
 
@@ -193,7 +200,7 @@ export const simulateProcess = (getBuiltinModule: (name: string) => unknown): ((
   };
   return perProcess(({ events, command: { file, args, env, startup, pid } }) => {
     const execArgv = [...(startup?.execArgv ?? [])];
-    const own = { argv: [real.execPath, file, ...args], execArgv, env: environmentOf(env), pid };
+    const own = { argv: [real.execPath, file, ...args], execArgv, env: environmentOf(env), pid, report: newReport() };
     events.on("warning", printWarning).on("newListener", checkListener);
     return Object.defineProperties(Object.assign(events, common, own), { ...getters, exitCode: exitCodeProperty() });
   });

@@ -19,6 +19,8 @@ export interface MachineSite {
   readonly delayUsMin: number;
   /** Whether the run has a story. */
   readonly isTracing: boolean;
+  /** The stand-ins that its processes have loaded. */
+  readonly usedStandIns: Set<StandIn>;
   nowUs(): number;
   /** The wall clock minus `nowUs`. */
   wallOffsetUs(): number;
@@ -52,6 +54,19 @@ export interface Startup {
   readonly realFolders: readonly string[];
 }
 
+/** A file that is loaded in place of a module. */
+export interface StandIn {
+  readonly path: string;
+  /** Its specifier, with the name of the host if only that host has it. */
+  readonly label: string;
+}
+
+export interface HostStandIns {
+  /** Who loads them. They are `unread` while the system's file is evaluated for the first time. */
+  readonly kind: "program" | "test" | "unread";
+  readonly bySpecifier: ReadonlyMap<string, StandIn>;
+}
+
 /** How a process is started. */
 export interface Command {
   readonly file: string;
@@ -59,6 +74,7 @@ export interface Command {
   readonly env: { readonly [name: string]: string };
   readonly folder: string;
   readonly startup?: Startup | undefined;
+  readonly standIns?: HostStandIns | undefined;
   readonly pid: number;
   readonly seed: number;
 }

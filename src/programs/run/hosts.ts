@@ -7,7 +7,8 @@ import { UsageError } from "../../tools/simulator/index.ts";
 import { unknownText } from "../check-system.ts";
 import type { Database } from "../databases/prepare-database.ts";
 import { startupOf } from "../node-options.ts";
-import type { Startup } from "../process/machine-site.ts";
+import type { HostStandIns, StandIn, Startup } from "../process/machine-site.ts";
+import { standInsOf } from "../stand-in-options.ts";
 import type { ClusterHosts, ProgramHost, System } from "../system.ts";
 
 /** A file that a disk has from the start. */
@@ -18,7 +19,7 @@ export interface ProvidedFile {
 }
 
 /** A host whose `run` is an absolute path. */
-export interface Host extends ProgramHost {
+export interface Host extends Omit<ProgramHost, "standIns"> {
   readonly name: string;
   /** The name under which the system lists it, which for a replica is its cluster's. */
   readonly group: string;
@@ -26,6 +27,7 @@ export interface Host extends ProgramHost {
   /** The server that it runs in place of a program. Its `run` is then the system's file. */
   readonly database?: Database | undefined;
   readonly startup?: Startup;
+  readonly standIns?: HostStandIns;
 }
 
 const testHostName = "test";
@@ -61,19 +63,45 @@ const replicasOf = (group: string, host: ClusterHosts): readonly Host[] => {
   }));
 };
 
-const programOf = (name: string, host: ProgramHost, folder: string): Host => {
+const programOf = (name: string, host: ProgramHost, folder: string, common: ReadonlyMap<string, StandIn>): Host => {
   const path = resolve(folder, host.run);
   if (!existsSync(path)) throw new UsageError(`the host ${name} runs ${host.run}, but there is no file ${path}`);
-  return { ...host, name, group: name, run: realpathSync(path), files: [], startup: startupOf(name, host, folder) };
+  const startup = startupOf(name, host, folder);
+  const bySpecifier = new Map([...common, ...standInsOf(host.standIns, folder, name)]);
+  const standIns = { kind: "program", bySpecifier } as const;
+  return { ...host, name, group: name, run: realpathSync(path), files: [], startup, standIns };
 };
 
+const testHostOf = (file: string, standIns: HostStandIns): Host => ({
+  name: testHostName,
+  group: testHostName,
+  run: file,
+  restart: "never",
+  files: [],
+  standIns,
+});
+
+/** The host that evaluates `file` for the first time, to find its systems. */
+export const readerOf = (file: string): Host => testHostOf(file, { kind: "unread", bySpecifier: new Map() });
+
+/** The files of a host that count towards the code hash. */
+export const codeFilesOf = ({ run, startup, standIns }: Host): readonly string[] => [
+  run,
+  ...(startup?.realFiles ?? []),
+  ...[...(standIns?.bySpecifier.values() ?? [])].map(({ path }) => path),
+];
+
 /** The hosts of the system in `file`. The first one runs the test. */
-export const hostsOf = (file: string, { hosts, faults }: Pick<System, "hosts" | "faults">): readonly Host[] => {
+export const hostsOf = (
+  file: string,
+  { hosts, faults, standIns }: Pick<System, "hosts" | "faults" | "standIns">,
+): readonly Host[] => {
+  const common = standInsOf(standIns, dirname(file));
   const listed = Object.entries(hosts);
   const shared = listed.flatMap(([name, host]) => ("cluster" in host ? clusterFile(name, host) : []));
   const all = listed.flatMap(([name, host]) => {
     if ("cluster" in host) return replicasOf(name, host);
-    if ("run" in host) return programOf(name, host, dirname(file));
+    if ("run" in host) return programOf(name, host, dirname(file), common);
     return { name, group: name, run: file, files: [] };
   });
   const twice = all.find(({ name }, at) => all.findIndex((other) => other.name === name) !== at);
@@ -81,6 +109,6 @@ export const hostsOf = (file: string, { hosts, faults }: Pick<System, "hosts" | 
   const known = [...new Set(all.flatMap(({ name, group }) => [group, name]))];
   const stranger = faults?.hosts?.find((name) => !known.includes(name));
   if (stranger !== undefined) throw new UsageError(unknownText("faults.hosts names the unknown host", stranger, known));
-  const test: Host = { name: testHostName, group: testHostName, run: file, restart: "never", files: [] };
+  const test = testHostOf(file, { kind: "test", bySpecifier: common });
   return [test, ...all].map((host) => ({ ...host, files: [...host.files, ...shared] }));
 };

@@ -8,7 +8,7 @@ import { FileSystem } from "../disk/file-system.ts";
 import { originals, packageFolderOf } from "../disk/originals.ts";
 import type { Addresses } from "../network/addresses.ts";
 import { type Network, TcpStack } from "../network/tcp-stack.ts";
-import type { MachineSite } from "../process/machine-site.ts";
+import type { MachineSite, StandIn } from "../process/machine-site.ts";
 import { Random } from "../process/random.ts";
 import { outside, SimulatedProcess } from "../process/simulated-process.ts";
 import { type Task, TaskQueue } from "../process/task-queue.ts";
@@ -49,6 +49,7 @@ export class Machine implements MachineSite {
   readonly syncUsMax: number;
   readonly delayUsMin: number;
   readonly isTracing: boolean;
+  readonly usedStandIns: Set<StandIn> = new Set();
   descriptorsMax: number = descriptorsMaxUsual;
   /** Null while no program runs. */
   process: SimulatedProcess | null = null;
@@ -184,9 +185,9 @@ export class Machine implements MachineSite {
     this.#starts++;
     this.#printed = 0;
     if (this.#starts > 1) this.#engine.record("recover", this.node, "starts again");
-    const { run: file, startup } = this.host;
+    const { run: file, startup, standIns } = this.host;
     const folder = startup?.folder ?? this.#run.folder;
-    const process = new SimulatedProcess(this, { file, args, env, folder, startup, pid, seed });
+    const process = new SimulatedProcess(this, { file, args, env, folder, startup, standIns, pid, seed });
     this.#pendingStart = null;
     this.process = process;
     this.exit = null;

@@ -29,6 +29,7 @@ import type { SystemProperty } from "./properties.ts";
 import { simulatorOf, type TestSite, warmUpUs } from "./simulator.ts";
 import { errorText, framesOf, valueText, withPlace } from "./texts.ts";
 import { Traffic } from "./traffic.ts";
+import { remarkOnStandIns } from "./unused-stand-ins.ts";
 
 /** What all runs of a system share. */
 export interface SystemPlan extends Pick<System, "faults" | "timeoutMs" | "linearizable"> {
@@ -180,6 +181,7 @@ export class SystemRun implements BoxRun {
     const why = this.isOver ? this.#escape : "a run reached the limit on events before its end: shorten the test";
     const outcomes = this.#crashLoops.addTo(this.#calls.outcomes, this.#machines, this.faults.hasStruck);
     if (this.faults.hasStruck) this.#remarks.refute(headings.noFault);
+    remarkOnStandIns(this.#machines, this.#remarks);
     const { stepKeys } = this.#plan;
     const summary = {
       calls: this.#traffic.finish().reduce(withTally, this.#calls.tallies),

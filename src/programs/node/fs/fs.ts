@@ -1,21 +1,20 @@
 // Node's own `fs` code runs over a simulated binding, so it makes the same system calls as on a real machine.
 import { builtinOf } from "../builtins.ts";
 import { builtin, fileBinding } from "../node-internals.ts";
-import { functionsOf, type NodeFunction, patchWhole, refusing } from "../patch.ts";
+import { functionsOf, type NodeFunction, patchWhole } from "../patch.ts";
 import { bindingFunction } from "./call-forms.ts";
 import { contentCalls } from "./contents.ts";
 import { directoryFunctions, openDirectory } from "./directory.ts";
 import { simulateJobs } from "./jobs.ts";
 import { nameCalls } from "./names.ts";
 import { treeCalls } from "./trees.ts";
+import { watchEvents, watchFunctions } from "./watchers.ts";
 
 type Functions = { readonly [name: string]: NodeFunction };
 
 /** The functions of `fs` that are known to reach a disk only through the binding. */
 const overBinding =
   /^(?:access|close|copyFile|cp|exists|f(?:data)?sync|[fl]?(?:chmod|chown|stat|truncate|utimes)|glob|(?:sym|un|read)?link|(?:mk|rm|read)dir|mkdtemp(?:Disposable)?|open|(?:read|write)v?|(?:read|write|append)File|realpath|rename|rm|statfs)(?:Sync)?$/;
-
-const poll = "poll with fs.stat, as chokidar does with usePolling";
 
 /** A program may replace the classes of streams. */
 const streamOf =
@@ -25,7 +24,7 @@ const streamOf =
 
 const patchModule = (label: string, owner: object, functions: Functions): void => {
   const kept = functionsOf(owner).filter((name) => overBinding.test(name));
-  patchWhole(label, owner, { watch: refusing(`${label}.watch`, poll), ...functions }, kept);
+  patchWhole(label, owner, functions, kept);
 };
 
 export const simulateFiles = (): void => {
@@ -37,9 +36,9 @@ export const simulateFiles = (): void => {
   for (const name of ["opendir", "opendirSync"]) Object.defineProperty(fs, name, { value: fs[name], writable: true });
   patchModule("fs", fs, {
     ...directoryFunctions,
-    watchFile: refusing("fs.watchFile", poll),
+    ...watchFunctions,
     createReadStream: streamOf("ReadStream"),
     createWriteStream: streamOf("WriteStream"),
   });
-  patchModule("fs.promises", builtin("fs/promises"), { opendir: openDirectory });
+  patchModule("fs.promises", builtin("fs/promises"), { opendir: openDirectory, watch: watchEvents });
 };

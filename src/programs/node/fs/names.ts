@@ -150,6 +150,7 @@ const attributeChanges = (
   const apply = (inode: Inode, args: readonly unknown[]): void => {
     change(inode, ...(args as never[]));
     inode.changedMs = Date.now();
+    running().files.tellWatches(inode);
   };
   return {
     [name]: (path, ...args) => onPath(syscall, path, () => apply(inodeAt(path), args)),

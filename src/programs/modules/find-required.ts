@@ -1,0 +1,40 @@
+// Finds the file that a `require` names, for the running process.
+import { join, resolve } from "node:path";
+import { wrongType } from "../node/patch.ts";
+import { outside, running } from "../process/simulated-process.ts";
+import { resolvedRequire } from "./compiled-files.ts";
+import { resolveOnHost } from "./host-files.ts";
+import { isOptionalAddon, missingAddon } from "./optional-addons.ts";
+import { noteImport } from "./stand-in-advice.ts";
+import { standInFor } from "./stand-ins.ts";
+
+const findReal = (specifier: string, importer: string): string => {
+  try {
+    const path = outside(() => resolvedRequire(specifier, importer));
+    if (!outside(() => isOptionalAddon(specifier, importer, path))) return path;
+    running().machine.leaveOut(`the optional native addon ${specifier}`);
+    throw missingAddon(specifier);
+  } catch (error) {
+    const path = resolveOnHost(specifier, importer, ["", ".js", ".json", "/index.js", "/index.json"]);
+    if (path === undefined) throw error;
+    return path;
+  }
+};
+
+/** A path, or `node:NAME`. */
+export const findRequired = (specifier: unknown, importer: string): string => {
+  if (typeof specifier !== "string") throw wrongType("id", "string");
+  const path = standInFor(specifier, importer) ?? findReal(specifier, importer);
+  noteImport(specifier, importer, path);
+  return path;
+};
+
+/** As with the option `paths` of `require.resolve`. */
+export const findFrom = (specifier: string, [folder = "/", ...others]: readonly string[]): string => {
+  try {
+    return findRequired(specifier, join(resolve(running().folder, folder), "index.js"));
+  } catch (error) {
+    if (others.length === 0) throw error;
+    return findFrom(specifier, others);
+  }
+};

@@ -1,0 +1,53 @@
+// `node:module`, without the means to change the source of a module.
+import { fileURLToPath } from "node:url";
+import { builtinOf } from "../node/builtins.ts";
+import { builtin } from "../node/node-internals.ts";
+import { refusing } from "../node/patch.ts";
+import { noRewriting } from "../node/refusals.ts";
+import type { CommonJsModules } from "./commonjs-modules.ts";
+import type { EsModules } from "./es-modules.ts";
+import type { RequireHooks } from "./require-hooks.ts";
+import { sourceMaps } from "./stack-traces.ts";
+
+/** Packages replace these functions to hook into `require`, which never calls them here. */
+const refuseHooks = (label: string, owner: object, names: readonly string[]): void => {
+  for (const name of names) {
+    const refused = refusing(`${label}.${name}`, noRewriting);
+    Object.defineProperty(owner, name, { get: () => refused, set: refused });
+  }
+};
+
+/** Only newer versions of Node have these. */
+const queries = {
+  flushCompileCache: () => undefined,
+  getCompileCacheDir: () => undefined,
+  getSourceMapsSupport: () => ({ enabled: sourceMaps().isEnabled ?? true, nodeModules: false, generatedCode: false }),
+  setSourceMapsSupport: (isEnabled: boolean) => globalThis.process.setSourceMapsEnabled(isEnabled),
+};
+
+export const moduleClass = (commonJs: CommonJsModules, es: EsModules): object => {
+  const real = builtin("module");
+  const { builtinModules, constants, isBuiltin, SourceMap } = real;
+  const createRequire = (from: string | URL) =>
+    commonJs.requireOf(String(from).startsWith("file:") ? fileURLToPath(from) : String(from), null);
+  const Module = Object.assign(refusing("new Module", noRewriting), builtinOf("module") as RequireHooks);
+  Object.assign(Module, Object.fromEntries(Object.entries(queries).filter(([name]) => name in real)), {
+    Module,
+    builtinModules,
+    ...(constants !== undefined && { constants }),
+    globalPaths: [],
+    _pathCache: {},
+    _cache: commonJs.cache,
+    _extensions: commonJs.extensions.handlers,
+    isBuiltin,
+    SourceMap,
+    createRequire,
+    syncBuiltinESMExports: () => es.syncBuiltins(),
+    enableCompileCache: () => ({ status: 3 }),
+    findSourceMap: () => undefined,
+  });
+  commonJs.allowHooks(Module);
+  refuseHooks("Module", Module, ["_findPath", "wrap"]);
+  refuseHooks("Module.prototype", Module.prototype, ["load", "_compile"]);
+  return Module;
+};

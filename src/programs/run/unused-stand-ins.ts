@@ -1,0 +1,12 @@
+import type { Remarks } from "../../tools/simulator/campaign/box-summary.ts";
+import type { Machine } from "./machine.ts";
+
+const heading = "Stand-ins that are never loaded";
+
+/** One of the whole system counts as loaded if any host has loaded it. */
+export const remarkOnStandIns = (machines: readonly Machine[], remarks: Remarks): void => {
+  for (const { host, usedStandIns } of machines)
+    for (const standIn of host.standIns?.bySpecifier.values() ?? [])
+      if (usedStandIns.has(standIn)) remarks.refute(heading, standIn.label);
+      else remarks.add(heading, standIn.label);
+};
