@@ -25,6 +25,19 @@ export const programs = {
     works: tests("test/programs/startup.slow.test.ts", "starts as on Node", "a host", "the code hash", "addon"),
     refuses: "test/programs/startup.slow.test.ts: refuses",
   },
+  "programs: stand-ins": {
+    sources: ["src/programs/stand-in-options", "src/programs/modules/stand-in", "src/programs/run/unused-stand-ins"],
+    works: "test/programs/startup.slow.test.ts: stand-ins replace modules",
+    refuses: tests("test/programs/startup.slow.test.ts", "refuses a part of a package", "refuses a top-level import"),
+  },
+  "programs: hooks into require, password hashes, pino and watchers": {
+    sources: ["src/programs/modules/", "src/programs/node/fs/watchers", "src/programs/disk/watches"],
+    works: [
+      "test/programs/like-node.slow.test.ts: about packages",
+      ...tests("test/programs/startup.slow.test.ts", "its own hooks", "the same hash from bcrypt"),
+    ],
+    refuses: "test/programs/escapes.slow.test.ts: refuses the event of",
+  },
   "programs: the cache of compiled files": {
     sources: ["src/programs/cache-folder", "src/programs/modules/disk-cache"],
     works: ["src/programs/modules/disk-cache.test.ts: keeps", "test/programs/startup.slow.test.ts: a second command"],

@@ -47,13 +47,13 @@ it.each([
   ["the option requestCert", `require("https").createServer({ requestCert: true }).listen(0)`],
   ["tls.TLSSocket", `new (require("tls").TLSSocket)(new (require("net").Socket)())`],
   ["tls.TLSSocket.write", `new (require("tls").TLSSocket)(new (require("stream").PassThrough)()).write("a")`],
-  ["Module._resolveFilename", `require("module")._resolveFilename = () => ""`],
-  ["Module.prototype.require", `require("module").prototype.require = () => ({})`],
+  ["Module.prototype._compile", `require("module").prototype._compile = () => {}`],
+  ["module.register", `require("module").register("./system.mjs")`],
   ["require.extensions for .mjs", `require.extensions[".mjs"] = () => {}; require("./system.mjs")`],
   ["addon.node", `require("./addon.node")`],
   ["process.dlopen", `process.dlopen(module, "./addon.node")`],
   ["process.binding", `process.binding("fs")`],
-  ["fs.watch", `require("fs").watch(".")`],
+  ["fs.watchFile for a missing file", `require("fs").watchFile("missing", () => {})`],
   ["fs.openAsBlob", `require("fs").openAsBlob("app.cjs")`],
   ["a signal to the parent process", "process.kill(process.ppid)"],
   ["tty.WriteStream", `new (require("tty").WriteStream)(1)`],
@@ -90,6 +90,20 @@ it.each([
 ])("refuses %s with the user's line, though the program catches the error", async (name, code) => {
   const { status, text } = await runRefused(`try {\n  ${code};\n} catch {}`);
   expect(text).toMatch(new RegExp(`app uses [^,]*${name}[\\w ]* at app\\.cjs:2, which is not simulated`));
+  expect(status).toBe(2);
+});
+
+it.each([
+  [`fs.watch("a/b/file")`, `fs.appendFileSync("a/b/file", "x")`],
+  [`fs.watch("a/b/file")`, `fs.chmodSync("a/b/file", 0o600)`],
+  [`fs.watch("a/b")`, `fs.rmSync("a/b/file")`],
+  [`fs.watch("a", { recursive: true })`, `fs.mkdirSync("a/b/new")`],
+  [`fs.promises.watch("a/b").next()`, `fs.renameSync("app.cjs", "a/b/new")`],
+  [`fs.watchFile("a/b/file", () => {})`, `fs.renameSync("a", "moved")`],
+])("refuses the event of %s once %s changes what it watches", async (watch, change) => {
+  const setUp = `const fs = require("fs"); fs.mkdirSync("a/b", { recursive: true }); fs.writeFileSync("a/b/file", "");`;
+  const { status, text } = await runRefused([setUp, watch, change].join("\n"));
+  expect(text).toMatch(/app uses an event of fs\.watch\w* for a[\w/]* at app\.cjs:2, which is not simulated/);
   expect(status).toBe(2);
 });
 

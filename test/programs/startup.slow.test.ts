@@ -1,5 +1,6 @@
 import { spawnSync } from "node:child_process";
 import { readdirSync, statSync } from "node:fs";
+import { createRequire } from "node:module";
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { quorate } from "../e2e/cli/command.ts";
@@ -33,10 +34,11 @@ const service: Files = {
 };
 
 /** A system whose host `api` has ended once when `check` runs. */
-const systemWith = (host: object, check = ""): string => `import assert from "node:assert";
+const systemWith = (host: object, check = "", standIns = {}): string => `import assert from "node:assert";
 import fs from "node:fs";
 import { system } from "quorate/programs";
 export default system({ hosts: { api: { restart: "never", ...${JSON.stringify(host)} } }, faults: {},
+  standIns: ${JSON.stringify(standIns)},
   async test(sim) {
     const { value: { code } } = await sim.call("exit", () => sim.exited("api"));
     ${check}
@@ -68,7 +70,7 @@ it.each([
   'try { require("fast"); } catch (cause) { throw new Error("no packer", { cause: new Error("no build", { cause }) }); }',
 ])("is undecided if a package can't do without its optional addon: %s", async (packer) => {
   const { status, text } = await searchWithAddon(packer);
-  expect([status, text]).toEqual([2, expect.stringContaining("for lack of a native addon")]);
+  expect([status, text]).toEqual([2, expect.stringMatching(/for lack of a native addon.*standIns: \{ "packer"/)]);
 });
 
 it.each([
@@ -119,6 +121,7 @@ it("a host with NODE_OPTIONS has its preloads named as not tried", async () =>
 it.each([
   [{ cwd: "ap" }, /starts in ap, but there is no folder .*relative to the system's file/],
   [{ cwd: "app/.env" }, /there is no folder/],
+  [{ standIns: { both: "./app" } }, /stand-in for both on api is .\/app, but there is no file .*the system's file/],
   [{ nodeOptions: ["--inspect"] }, /--inspect, which is not simulated: remove it/],
   [{ nodeOptions: ["--import ./quick.mjs"] }, /as two strings/],
   [{ nodeOptions: ["-r=./early.cjs"] }, /as two strings/],
@@ -138,6 +141,72 @@ it("refuses an env file that changes the time zone", async () => {
   expect(text).toContain("start quorate with TZ=Pacific/Chatham");
 });
 
+/** The application imports `images`, whose addon is two packages further down. `site` also works without `images`. */
+const withAddon: Files = {
+  "node_modules/site/package.json": '{ "optionalDependencies": { "images": "1" } }',
+  "node_modules/site/index.mjs": 'export { default } from "images";',
+  "node_modules/images/package.json": '{ "name": "images", "optionalDependencies": { "@images/linux": "1" } }',
+  "node_modules/images/index.js": 'module.exports = require("@images/linux");',
+  "node_modules/@images/linux/package.json": '{ "name": "@images/linux", "os": ["linux"] }',
+  "node_modules/@images/linux/index.js": 'require("./images.node");',
+  "node_modules/@images/linux/images.node": "",
+  "node_modules/tracer/index.js": 'exports.init = () => require("hooker")();',
+  "node_modules/hooker/index.js": 'module.exports = () => require("node:module").register("x");',
+  "node_modules/compiler/index.js": 'require.extensions[".cjs"] = () => {};',
+  "fake.cjs": 'module.exports = "fake";',
+};
+
+it.each([
+  ["images", 'import "images";'],
+  ["images", 'import "site/index.mjs";'],
+  ["tracer", 'import { init } from "tracer"; setTimeout(init);'],
+  ["compiler", 'import "compiler"; import "./fake.cjs";'],
+])("refuses a part of a package with the line that replaces %s: %s", async (name, program) => {
+  const { status, text } = await search(
+    { ...withAddon, "main.mjs": program, "system.mjs": systemWith({ run: "main.mjs" }) },
+    1,
+  );
+  expect(text).toContain(`add standIns: { "${name}": "./fake-${name}.cjs" } to the host`);
+  expect(status).toBe(2);
+});
+
+it("refuses a top-level import that needs a stand-in, and advises import() in the test", async () => {
+  const system = `import "images"; ${systemWith({ run: "fake.cjs" }, "", { images: "./fake.cjs" })}`;
+  const { status, text } = await search({ ...withAddon, "system.mjs": system }, 1);
+  expect(text).toMatch(/"images": .* to the system\. .* await import\(\.\.\.\) inside the test/);
+  expect(status).toBe(64);
+});
+
+it("stand-ins replace modules for the test and the hosts, and the verdict names the used and the unused ones", async () => {
+  const host = { run: "main.cjs", standIns: { images: "./own.mjs", both: "./app/wrapper.cjs", typo: "./fake.cjs" } };
+  const check = `assert.equal(sim.output("api"), "required\\nwrapped own fake\\nown\\n");
+    assert.equal((await import("site/index.mjs")).default, "fake");`;
+  const files = {
+    "main.cjs": `console.log(require("both"), require("images").default, require("absent"));
+      import("site/index.mjs").then((site) => console.log(site.default));`,
+    "own.mjs": 'export default "own";',
+    "app/wrapper.cjs": 'require("both"); module.exports = "wrapped";',
+    "system.mjs": systemWith(host, check, { images: "./fake.cjs", absent: "./fake.cjs" }),
+  };
+  const { status, text } = await search({ ...service, ...withAddon, ...files }, 2);
+  expect(status, text).toBe(0);
+  expect(text).toMatch(/Stand-ins that are never loaded: typo on api (?!.*absent.*Not tried)/);
+  for (const used of ["both on api", "images on api", "absent on api", "images on test"])
+    expect(text).toContain(`the real ${used}`);
+});
+
+it("a host has its own hooks into require, and pino's transports are named as not tried", async () => {
+  const pino = JSON.stringify(createRequire(import.meta.url).resolve("pino"));
+  const files = {
+    "app/hooks.cjs": `require(${pino})({ transport: { target: "pino/file" } }).info("hello");
+      require("node:module")._load = () => assert.fail("the hook has leaked");`,
+  };
+  const check = `assert.match(sim.output("api"), /"msg":"hello"/);
+    (await import("node:module")).createRequire(import.meta.url)("node:os");`;
+  const { status, text } = await searchService({ run: "app/hooks.cjs" }, check, files);
+  expect([status, text]).toEqual([0, expect.stringContaining("pino's transports on api")]);
+});
+
 /** Valid as both kinds of module. It prints the type of a plain call's `this`, which tells them apart. */
 const printing = (word: string): string =>
   `console.log("${word}", (function () { return typeof this; })()); const later = () => import("node:os");`;
@@ -148,12 +217,14 @@ const project: Files = {
   "main.js": 'console.log(require("node:fs").readFileSync(".env", "utf8"));',
   "early.cjs": 'require("./inner.cjs");',
   "inner.cjs": "",
+  "stand-in.cjs": "",
   "setup.mjs": 'import "words";',
   "node_modules/words/package.json": '{ "type": "module" }',
   "node_modules/words/index.js": printing("old"),
   "test/system.mjs": systemWith(
     { run: "../main.js", cwd: "..", nodeOptions: ["--env-file=.env", "-r", "./early.cjs", "--import", "./setup.mjs"] },
     'assert.fail(sim.output("api").replaceAll("\\n", ";"));',
+    { absent: "../stand-in.cjs" },
   ),
 };
 
@@ -167,10 +238,21 @@ it("the code hash covers env files, preloaded files and their imports", () => {
   const cwd = testFolder();
   const { clause, replay } = violationIn(cwd, project);
   expect(clause).toContain("old undefined;A=1;");
-  for (const name of [".env", "inner.cjs", "node_modules/words/index.js"]) {
+  for (const name of [".env", "inner.cjs", "stand-in.cjs", "node_modules/words/index.js"]) {
     writeFiles(cwd, { ...project, [name]: "// changed" });
     expect(quorate(["replay", replay, "test/system.mjs"], { cwd }).stderr, name).toContain("has changed");
   }
+});
+
+it("a host gets the same hash from bcrypt in a replay", () => {
+  const cwd = testFolder();
+  const bcrypt = JSON.stringify(createRequire(import.meta.url).resolve("bcrypt"));
+  const { clause, replay } = violationIn(cwd, {
+    "main.js": `require(${bcrypt}).hash("secret", 4).then(console.log);`,
+    "test/system.mjs": systemWith({ run: "../main.js" }, 'assert.fail(sim.output("api"));'),
+  });
+  const [hash] = /\$2b\$04\$[\w./]{53}/.exec(clause)!;
+  expect(quorate(["replay", replay, "test/system.mjs", "--json"], { cwd }).stdout).toContain(hash);
 });
 
 it("a second command uses the cached files, unless a file or the type of its package has changed", () => {

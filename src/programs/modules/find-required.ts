@@ -13,7 +13,7 @@ const findReal = (specifier: string, importer: string): string => {
     const path = outside(() => resolvedRequire(specifier, importer));
     if (!outside(() => isOptionalAddon(specifier, importer, path))) return path;
     running().machine.leaveOut(`the optional native addon ${specifier}`);
-    throw missingAddon(specifier);
+    throw missingAddon(specifier, importer);
   } catch (error) {
     const path = resolveOnHost(specifier, importer, ["", ".js", ".json", "/index.js", "/index.json"]);
     if (path === undefined) throw error;

@@ -3,22 +3,24 @@ import { fileURLToPath } from "node:url";
 import { builtinOf } from "../node/builtins.ts";
 import { builtin } from "../node/node-internals.ts";
 import { refusing } from "../node/patch.ts";
-import { noRewriting } from "../node/refusals.ts";
 import type { CommonJsModules } from "./commonjs-modules.ts";
 import type { EsModules } from "./es-modules.ts";
+import { noRewriting } from "./require-extensions.ts";
 import type { RequireHooks } from "./require-hooks.ts";
 import { sourceMaps } from "./stack-traces.ts";
 
 /** Packages replace these functions to hook into `require`, which never calls them here. */
-const refuseHooks = (label: string, owner: object, names: readonly string[]): void => {
+const refuseHooks = (label: string, owner: object, names: readonly string[], remedy: string): void => {
   for (const name of names) {
-    const refused = refusing(`${label}.${name}`, noRewriting);
+    const refused = refusing(`${label}.${name}`, remedy);
     Object.defineProperty(owner, name, { get: () => refused, set: refused });
   }
 };
 
 /** Only newer versions of Node have these. */
-const queries = {
+const newerFunctions = {
+  register: refusing("module.register", noRewriting),
+  registerHooks: refusing("module.registerHooks", noRewriting),
   flushCompileCache: () => undefined,
   getCompileCacheDir: () => undefined,
   getSourceMapsSupport: () => ({ enabled: sourceMaps().isEnabled ?? true, nodeModules: false, generatedCode: false }),
@@ -30,8 +32,8 @@ export const moduleClass = (commonJs: CommonJsModules, es: EsModules): object =>
   const { builtinModules, constants, isBuiltin, SourceMap } = real;
   const createRequire = (from: string | URL) =>
     commonJs.requireOf(String(from).startsWith("file:") ? fileURLToPath(from) : String(from), null);
-  const Module = Object.assign(refusing("new Module", noRewriting), builtinOf("module") as RequireHooks);
-  Object.assign(Module, Object.fromEntries(Object.entries(queries).filter(([name]) => name in real)), {
+  const Module = Object.assign(refusing("new Module"), builtinOf("module") as RequireHooks);
+  Object.assign(Module, Object.fromEntries(Object.entries(newerFunctions).filter(([name]) => name in real)), {
     Module,
     builtinModules,
     ...(constants !== undefined && { constants }),
@@ -47,7 +49,8 @@ export const moduleClass = (commonJs: CommonJsModules, es: EsModules): object =>
     findSourceMap: () => undefined,
   });
   commonJs.allowHooks(Module);
-  refuseHooks("Module", Module, ["_findPath", "wrap"]);
-  refuseHooks("Module.prototype", Module.prototype, ["load", "_compile"]);
+  refuseHooks("Module", Module, ["_findPath"], "hook into Module._resolveFilename instead");
+  refuseHooks("Module", Module, ["wrap"], noRewriting);
+  refuseHooks("Module.prototype", Module.prototype, ["load", "_compile"], noRewriting);
   return Module;
 };

@@ -2,7 +2,9 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { installedPackageOf, manifestOf } from "../../tools/user-files/package-sources.ts";
+import { current, perProcess } from "../process/simulated-process.ts";
 import { remembered } from "./remembered.ts";
+import { standInAdviser } from "./stand-in-advice.ts";
 
 /** Whether the package of `importer` can do without the addon `specifier`, which is at `path`. Call it outside of a process. */
 export const isOptionalAddon: (specifier: string, importer: string, path: string) => boolean = remembered(
@@ -19,8 +21,17 @@ export const isOptionalAddon: (specifier: string, importer: string, path: string
 
 const reason = "it is a native addon, which is not simulated";
 
-export const missingAddon = (specifier: string): Error =>
-  Object.assign(new Error(`Cannot find module '${specifier}': ${reason}`), { code: "MODULE_NOT_FOUND" });
+/** The file that has most recently asked for such an addon. */
+const lacking = perProcess(() => ({ importer: "" }));
+
+export const missingAddon = (specifier: string, importer: string): Error => {
+  lacking().importer = importer;
+  return Object.assign(new Error(`Cannot find module '${specifier}': ${reason}`), { code: "MODULE_NOT_FOUND" });
+};
+
+/** Appends how to replace the package that lacks its addon. */
+export const withAddonAdvice = (refusal: string): string =>
+  current.process === null ? refusal : standInAdviser()(refusal, lacking().importer);
 
 /** Whether a program has failed for lack of such an addon. Packages often quote the error in one of their own, or give it as a cause. */
 export const tellsOfMissingAddon = (error: unknown, causesMax = 8): boolean => {

@@ -1,7 +1,8 @@
 // `require.extensions`. A handler of a program would compile files itself, so it is refused once a file needs it.
 import { refuse, refusing } from "../node/patch.ts";
-import { noRewriting } from "../node/refusals.ts";
 import { innermostFileOf } from "./stack-traces.ts";
+
+export const noRewriting = "hooks can't change the source of a module; run the program without the hook";
 
 const usual = refusing("a handler of require.extensions", noRewriting);
 

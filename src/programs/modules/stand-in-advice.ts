@@ -1,7 +1,7 @@
 // Finds the import that a stand-in should replace, if a package uses something that is not simulated.
 import { installedPackageOf, manifestOf } from "../../tools/user-files/package-sources.ts";
 import type { HostStandIns } from "../process/machine-site.ts";
-import { perProcess } from "../process/simulated-process.ts";
+import { outside, perProcess, running } from "../process/simulated-process.ts";
 
 /** An `import` or `require` of a package by its name. */
 interface PackageImport {
@@ -10,19 +10,17 @@ interface PackageImport {
   readonly path: string;
 }
 
-export type PackageImports = ReadonlyMap<string, PackageImport>;
-
 const noted = perProcess(() => new Map<string, PackageImport>());
-
-/** Those of the running process, in the order of their first use. */
-export const packageImports: () => PackageImports = noted;
 
 export const noteImport = (specifier: string, importer: string, path: string): void => {
   if (specifier.startsWith(".") || specifier.startsWith("/") || !path.startsWith("/")) return;
   noted().set(`${specifier}\0${importer}`, { specifier, importer, path });
 };
 
-/** Whether the importing package also works without the other, as Next does without sharp. A build for one platform is a part of its importer. */
+/**
+ * Whether the importing package also works without the other, as Next does without sharp. A build for one platform
+ * counts as a part of its importer.
+ */
 const isOptional = ({ importer, path }: PackageImport): boolean => {
   const { name, os } = manifestOf(installedPackageOf(path)!);
   const { optionalDependencies, peerDependenciesMeta } = manifestOf(installedPackageOf(importer)!);
@@ -55,14 +53,24 @@ const owners = { program: "the host", test: "the system", unread: "the system" }
 const loadLater =
   ". Stand-ins don't apply to the top-level imports of the system's file, so load the application with await import(...) inside the test";
 
-/** How to replace the package that `file` belongs to. Call it outside of any process. */
-export const standInAdvice = (imports: PackageImports, standIns: HostStandIns, file: string): string | undefined => {
-  const folder = installedPackageOf(file);
-  const found = folder === undefined ? undefined : importToReplace([...imports.values()], folder);
-  if (found === undefined) return undefined;
-  const { specifier } = found;
-  if (standIns.bySpecifier.has(specifier))
+const adviceOn = (specifier: string, { kind, bySpecifier }: HostStandIns): string => {
+  if (bySpecifier.has(specifier))
     return `The stand-in for ${specifier} loads the real package: make it do without that part`;
-  const advice = `To replace the package ${specifier} with a file that you write, add ${lineFor(specifier)} to ${owners[standIns.kind]}`;
-  return standIns.kind === "unread" ? advice + loadLater : advice;
+  const advice = `To replace the package ${specifier} with a file that you write, add ${lineFor(specifier)} to ${owners[kind]}`;
+  return kind === "unread" ? advice + loadLater : advice;
+};
+
+/** Appends to a refusal how to replace the package that `file` belongs to, if there is one. */
+export type Adviser = (refusal: string, file: string) => string;
+
+/** The adviser of the running process. It also works once another process is running. */
+export const standInAdviser = (): Adviser => {
+  const imports = noted();
+  const { standIns } = running().command;
+  return (refusal, file) => {
+    const folder = installedPackageOf(file);
+    if (folder === undefined || standIns === undefined) return refusal;
+    const found = outside(() => importToReplace([...imports.values()], folder));
+    return found === undefined ? refusal : `${refusal}. ${adviceOn(found.specifier, standIns)}`;
+  };
 };

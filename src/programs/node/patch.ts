@@ -1,8 +1,8 @@
 // Replaces Node's functions for simulated processes. Outside of a process, they work as before.
 import { getSystemErrorMap } from "node:util";
 import { innermostFileOf, placeOf } from "../modules/stack-traces.ts";
-import { packageImports, standInAdvice } from "../modules/stand-in-advice.ts";
-import { current, outside, running } from "../process/simulated-process.ts";
+import { standInAdviser } from "../modules/stand-in-advice.ts";
+import { current, running } from "../process/simulated-process.ts";
 
 /** A function of Node, as a program may call it. */
 // biome-ignore lint/suspicious/noExplicitAny: Node's functions have many overloads, and programs call them untyped.
@@ -64,17 +64,15 @@ export const refuserHere = (what: string): Refuser => {
   Error.stackTraceLimit = framesMax;
   const error = new Error(`${what} is not simulated`);
   Error.stackTraceLimit = stackTraceLimit;
-  const { machine, command } = running();
-  const { standIns } = command;
-  const imports = packageImports();
+  const { machine } = running();
+  const withAdvice = standInAdviser();
   return {
     error,
     escape(remedy, file = innermostFileOf(error)) {
       const place = placeOf(error);
       const where = place === "" ? "" : ` at ${place}`;
       const why = `${machine.name} uses ${what}${where}, which is not simulated${remedy ? `: ${remedy}` : ""}`;
-      const advice = standIns && outside(() => standInAdvice(imports, standIns, file));
-      machine.escape(advice === undefined ? why : `${why}. ${advice}`);
+      machine.escape(withAdvice(why, file));
     },
   };
 };

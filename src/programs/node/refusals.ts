@@ -10,8 +10,6 @@ const simulated =
 
 export const isSimulated = (module: string): boolean => simulated.test(module);
 
-export const noRewriting = "hooks can't change the source of a module; run the program without the hook";
-
 const ownHost = "make it a host of its own";
 const realClock = "another context would have the real clock";
 const remedies: { readonly [module: string]: string } = {
@@ -20,7 +18,6 @@ const remedies: { readonly [module: string]: string } = {
   worker_threads: "threads can't run inside",
   dgram: "UDP is left out",
   http2: "Node's HTTP/2 is left out; use HTTP/1.1",
-  module: noRewriting,
   tls: noTls,
   async_hooks: "use AsyncLocalStorage",
   vm: realClock,

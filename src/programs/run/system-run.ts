@@ -9,7 +9,7 @@ import { DatabaseProcess } from "../databases/database-process.ts";
 import { type Database, failureText } from "../databases/prepare-database.ts";
 import { modules } from "../modules/module-set.ts";
 import type { Namespace } from "../modules/namespaces.ts";
-import { tellsOfMissingAddon } from "../modules/optional-addons.ts";
+import { tellsOfMissingAddon, withAddonAdvice } from "../modules/optional-addons.ts";
 import { Addresses } from "../network/addresses.ts";
 import type { Segment } from "../network/connection.ts";
 import type { Network } from "../network/tcp-stack.ts";
@@ -354,7 +354,8 @@ export class SystemRun implements BoxRun {
   #threw(node: NodeId, error: unknown, how = "fails"): void {
     const { name, host } = this.#machines[node]!;
     const text = withPlace(errorText(error), error);
-    if (tellsOfMissingAddon(error)) return this.#undecided(`${name} ${how} for lack of a native addon: ${text}`);
+    if (tellsOfMissingAddon(error))
+      return this.#undecided(withAddonAdvice(`${name} ${how} for lack of a native addon: ${text}`));
     if (node === testNode && !this.isOver) this.testError = text;
     const stack = framesOf(error);
     if (node === testNode) this.#violate("test", node, `the test ${how}: ${text}`, { stack });

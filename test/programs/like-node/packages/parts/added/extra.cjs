@@ -1,0 +1,1 @@
+module.exports = "from an added folder";

@@ -1,0 +1,1 @@
+module.exports = { inner: require("./added/extra.cjs") };
