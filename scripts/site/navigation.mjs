@@ -37,6 +37,7 @@ const sections = [
       "processes",
       "programs",
       "databases",
+      "existing-service",
       "debugging",
       "histories",
     ],

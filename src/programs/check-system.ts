@@ -87,6 +87,7 @@ const initFields: Fields<Exclude<PostgresOptions["init"], string | undefined>> =
   ...changeFields,
   cwd: programFields.cwd,
   nodeOptions: programFields.nodeOptions,
+  standIns,
 };
 
 const postgresFields: Fields<PostgresOptions> = { user: sqlName, database: sqlName, init, settings };

@@ -50,7 +50,7 @@ const describeSystem = (file: string, wanted: string | undefined) => {
     (exports: Namespace): System["test"] =>
     (sim) =>
       systemsIn(exports).get(name)!.test(sim);
-  const inits = initProgramsOf(file, system.hosts);
+  const inits = initProgramsOf(file, system);
   return { name, system, inits, plan: { ...system, hosts: hostsOf(file, system), testOf } };
 };
 

@@ -39,7 +39,7 @@ export interface PostgresOptions {
    * A script for `psql`, relative to the system's file, such as the output of `pg_dump`. Or a program, such as your
    * migrations, which reaches the server by its host name and must exit with 0. Each run starts from its result.
    */
-  readonly init?: string | Pick<ProgramHost, "run" | "args" | "env" | "cwd" | "nodeOptions">;
+  readonly init?: string | Pick<ProgramHost, "run" | "args" | "env" | "cwd" | "nodeOptions" | "standIns">;
   /** As in `postgresql.conf`. */
   readonly settings?: { readonly [name: string]: string | number | boolean };
 }

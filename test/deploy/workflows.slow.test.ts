@@ -5,6 +5,7 @@ import { fileURLToPath } from "node:url";
 import { expect, it } from "vitest";
 import { workflowLinters } from "../judges/programs.ts";
 import { type Ended, run } from "../judges/run.ts";
+import { blocksOf } from "../repository/doc-blocks.ts";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
 const files = readdirSync(join(root, ".github"), { recursive: true, encoding: "utf8" })
@@ -21,6 +22,11 @@ const actionlint = async (input?: string): Promise<Ended> => {
 
 it("actionlint and shellcheck accept the workflows", async () => {
   expect(await actionlint()).toMatchObject({ code: 0, output: "" });
+});
+
+it("actionlint accepts the workflow in the guide for an existing service", async () => {
+  const { text } = blocksOf(textOf("docs/verify/existing-service.md")).find(({ language }) => language === "yaml")!;
+  expect(await actionlint(text)).toMatchObject({ code: 0, output: "" });
 });
 
 it.each([

@@ -23,7 +23,7 @@ export function blocksOf(markdown: string): readonly Block[] {
     // A block inside a list item is indented.
     const text = indented.replaceAll(new RegExp(`^${indent}`, "gm"), "");
     const [language = "", ...rest] = info.trim().split(" ");
-    const named = /^name=([\w.-]+\.(?:ts|mjs|sql))$/.exec(rest.join(" "))?.[1];
+    const named = /^name=([\w./-]+\.(?:ts|[cm]js|sql|json|yml))$/.exec(rest.join(" "))?.[1];
     const line = markdown.slice(0, match.index).split("\n").length;
     return { language, file: named ?? `block${index + 1}.ts`, line, text, isOutput: rest[0] === "output" };
   });
@@ -195,7 +195,9 @@ function checkBlock(folder: string, block: Block, blocks: readonly Block[]): rea
     case "ts":
       return isLoadedBy(blocks, block) ? [] : [checkCode(folder, block) ?? []].flat();
     case "js":
-      return block.file.endsWith(".mjs") ? [] : ["needs a name, as in `js name=app.mjs`, so that a command can run it"];
+      return /\.[cm]js$/.test(block.file)
+        ? []
+        : ["needs a name, as in `js name=app.mjs`, so that a command can run it"];
     case "diff":
       return [applyEdit(folder, block) ?? []].flat();
     case "sh":
@@ -215,10 +217,14 @@ function checkBlock(folder: string, block: Block, blocks: readonly Block[]): rea
     case "python":
     // A host's `init` runs it.
     case "sql":
+    // test/deploy/workflows.slow.test.ts checks the one workflow.
+    case "yaml":
     case "mermaid":
       return [];
     default:
-      return [`has the language "${block.language}": use ts, js, diff, sh, bash, json, sql, python, mermaid or text`];
+      return [
+        `has the language "${block.language}": use ts, js, diff, sh, bash, json, sql, python, yaml, mermaid or text`,
+      ];
   }
 }
 
@@ -237,8 +243,10 @@ export function checkPage(page: string, { runsPrograms = true } = {}): readonly 
   const blocks = blocksOf(markdown);
   const folder = folderFor(page);
   const code = blocks.filter(({ language }) => language === "ts" || language === "js");
-  for (const { file, text } of [...code, ...blocks.filter(({ language }) => language === "sql")])
+  for (const { file, text } of [...code, ...blocks.filter(({ file }) => /\.(?:sql|json)$/.test(file))]) {
+    mkdirSync(dirname(join(folder, file)), { recursive: true });
     writeFileSync(join(folder, file), text);
+  }
   const compiled = code.length === 0 ? { status: 0, output: "" } : run([tsc, "-p", "."], folder);
   const checked = runsPrograms ? blocks : [];
   const findings = [

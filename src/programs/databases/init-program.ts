@@ -108,11 +108,12 @@ const initProgramOf = (file: string, serverName: string, init: ProgramHost): Ini
 };
 
 /** By the name of their server. `file` is the system's. Throws UsageError if a program's files are missing. */
-export const initProgramsOf = (file: string, hosts: System["hosts"]): ReadonlyMap<string, InitProgram> => {
+export const initProgramsOf = (file: string, { hosts, standIns }: System): ReadonlyMap<string, InitProgram> => {
   const programs = new Map<string, InitProgram>();
   for (const [name, host] of Object.entries(hosts)) {
     const init = "postgres" in host ? host.postgres.init : undefined;
-    if (typeof init === "object") programs.set(name, initProgramOf(file, name, init));
+    if (typeof init === "object")
+      programs.set(name, initProgramOf(file, name, { ...init, standIns: { ...standIns, ...init.standIns } }));
   }
   return programs;
 };
