@@ -199,10 +199,14 @@ it("a host has its own hooks into require, and pino's transports are named as no
   const pino = JSON.stringify(createRequire(import.meta.url).resolve("pino"));
   const files = {
     "app/hooks.cjs": `require(${pino})({ transport: { target: "pino/file" } }).info("hello");
-      require("node:module")._load = () => assert.fail("the hook has leaked");`,
+      const leaked = () => { throw new Error("a hook has leaked"); };
+      Object.defineProperty(require("node:http").Server.prototype, "emit", { value: leaked });
+      require("node:assert").throws(() => require("node:http").createServer().emit("x"), /leaked/);
+      require("node:module")._load = leaked;`,
   };
   const check = `assert.match(sim.output("api"), /"msg":"hello"/);
-    (await import("node:module")).createRequire(import.meta.url)("node:os");`;
+    assert.equal(code, 0);
+    (await import("node:module")).createRequire(import.meta.url)("node:http").createServer().emit("x");`;
   const { status, text } = await searchService({ run: "app/hooks.cjs" }, check, files);
   expect([status, text]).toEqual([0, expect.stringContaining("pino's transports on api")]);
 });

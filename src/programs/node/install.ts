@@ -26,6 +26,7 @@ import { refusedGlobals, refuseObjectUrls } from "./refusals.ts";
 import { keepSharedRestorable, watchShared } from "./shared-objects.ts";
 import { simulateTimers } from "./timers.ts";
 import { simulateTls } from "./tls.ts";
+import { separateTracedMethods } from "./traced-methods.ts";
 import { simulateV8 } from "./v8.ts";
 
 const withoutPrefix = (name: string): string => name.replace(/^node:/, "");
@@ -93,6 +94,7 @@ const install = (): void => {
     simulateChannels,
     releaseStorages,
     refuseObjectUrls,
+    separateTracedMethods,
     keepSharedRestorable,
   ])
     simulate();

@@ -7,6 +7,7 @@ import { performance } from "node:perf_hooks";
 import { inspect } from "node:util";
 import { builtin } from "./node-internals.ts";
 import { patch, refuse } from "./patch.ts";
+import { replaceTracedMethod } from "./traced-methods.ts";
 
 type Snapshot = ReadonlyMap<PropertyKey, PropertyDescriptor>;
 
@@ -69,9 +70,10 @@ const keepConfigurable = (): void => {
       ? Object.create(descriptor, { configurable: { __proto__: null, value: true } as PropertyDescriptor })
       : descriptor;
   for (const owner of [Object, Reflect]) {
-    const define = patch(owner, "defineProperty", (object, name, descriptor) =>
-      define(object, name, loosened(object, name, descriptor)),
-    );
+    const define = patch(owner, "defineProperty", (object, name, descriptor) => {
+      if (replaceTracedMethod(object, name, descriptor)) return owner === Object ? object : true;
+      return define(object, name, loosened(object, name, descriptor));
+    });
   }
   const defineAll = patch(Object, "defineProperties", (object, descriptors) => {
     if (!snapshots.has(object)) return defineAll(object, descriptors);
