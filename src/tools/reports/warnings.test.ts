@@ -9,5 +9,5 @@ it.each([
   [{ verdicts: [{ verdict: "violated" }] }, []],
 ])("warns only of a search that holds, and that time has cut very short: %j", (change, warnings) => {
   const report = { isOfPrograms: true, isTimeUp: true, runs: 49, verdicts: [{ verdict: "holds" }], ...change };
-  expect(warningsOf(report as RunReport)).toEqual(warnings);
+  expect(warningsOf(report as unknown as RunReport)).toEqual(warnings);
 });
