@@ -24,7 +24,7 @@ interface Target {
 }
 
 /** One run in this many has no fault, because faults hide plain races. */
-export const calmEvery = 6;
+const calmEvery = 6;
 /** Above the numbers of all kinds of fault. */
 const sweptNumber = 99;
 
