@@ -1,12 +1,13 @@
 // The CPU time of whole commands, from the packed package. In a clone, a command also checks the build.
 import { execFileSync, spawnSync } from "node:child_process";
-import { cpSync, existsSync, mkdirSync, mkdtempSync, rmSync, symlinkSync } from "node:fs";
+import { cpSync, mkdtempSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { makeLocalCluster } from "#internals";
 import { start, terminate } from "../service/processes.ts";
 import { figure, type Measurement } from "./measurement.ts";
 import { median } from "./processor-time.ts";
+import { builtRelease } from "./release.ts";
 
 const rounds = 15;
 const baseline = { name: "0.4.0", commit: "2356397" };
@@ -45,23 +46,10 @@ const installCurrent = (folder: string): string => {
   return commandIn(join(folder, "package"));
 };
 
-/**
- * Builds the baseline from the history of this clone, once. The archives in test/released are bundled in another way
- * than the packages were. Returns undefined if the clone lacks the commit.
- */
+/** Returns undefined if the clone lacks the baseline's commit. */
 const installBaseline = (folder: string): string | undefined => {
-  const sources = resolve(".cache", `sources-${baseline.commit}`);
-  if (!existsSync(join(sources, "dist", ".stamp"))) {
-    if (spawnSync("git", ["cat-file", "-e", `${baseline.commit}^{commit}`]).status !== 0) return undefined;
-    rmSync(sources, { recursive: true, force: true });
-    mkdirSync(sources, { recursive: true });
-    execFileSync("git", ["archive", "-o", join(sources, "sources.tar"), baseline.commit]);
-    execFileSync("tar", ["-xf", "sources.tar"], { cwd: sources });
-    commandIn(sources);
-    // Not `npm run build`, which could install other packages into the clone's node_modules.
-    const script = 'process.exit((await import("./scripts/build/setup.mjs")).build() ? 0 : 1)';
-    execFileSync(process.execPath, ["--input-type=module", "-e", script], { cwd: sources });
-  }
+  const sources = builtRelease(baseline.commit);
+  if (sources === undefined) return undefined;
   for (const part of ["bin", "dist", "package.json"])
     cpSync(join(sources, part), join(folder, part), { recursive: true });
   return commandIn(folder);

@@ -39,6 +39,7 @@ const sections = [
       "databases",
       "existing-service",
       "debugging",
+      "track-record",
       "histories",
     ],
   },

@@ -19,6 +19,7 @@ const parts = {
   "windows-tests": isIn(/^test\/windows\//),
   "simulated-store-tests": isIn(/^test\/programs\/store\//),
   "program-tests": isIn(/^test\/programs\//),
+  "track-record-tests": isIn(/^test\/track-record\//),
   web: isIn(/^test\/web\//),
   "other-tests": () => true,
 };

@@ -27,7 +27,7 @@ export const isPure = (file) =>
   file.startsWith("src/") && !foldersOnNode.some((folder) => file.startsWith(`src/${folder}/`));
 
 const startsCommands = (test) =>
-  /^(src\/(?!service\/host\/)|test\/(repository|e2e\/cli|exercises|conformance|determinism|programs|attacks|course)\/)/.test(
+  /^(src\/(?!service\/host\/)|test\/(repository|e2e\/cli|exercises|conformance|determinism|programs|attacks|course|track-record)\/)/.test(
     test,
   );
 
@@ -44,9 +44,9 @@ export function projectOf(test) {
 /** Whether `npm test` runs a test file. */
 export const isFast = (test) => !test.endsWith(".slow.test.ts") && projectOf(test) !== "web";
 
-/** These need Wine, etcd, Kubernetes, Prometheus, systemd, network namespaces, or several versions of Node and of package managers. */
+/** These need Wine, etcd, Kubernetes, Prometheus, systemd, network namespaces, or several versions of Node, of package managers or of packages. */
 export const needsLargeTools = (test) =>
-  /^test\/(deploy\/(?!workflows|runbook)|windows\/|programs\/like-linux\/real\.|e2e\/etcd\/(differential|real-etcd)\.|repository\/(installing|campaign-examples)\.)/.test(
+  /^test\/(deploy\/(?!workflows|runbook)|windows\/|track-record\/|programs\/like-linux\/real\.|e2e\/etcd\/(differential|real-etcd)\.|repository\/(installing|campaign-examples)\.)/.test(
     test,
   );
 

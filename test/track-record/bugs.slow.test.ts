@@ -1,0 +1,27 @@
+// Keeps bugs.json true. The seeds are fixed: new ones could find other bugs in these packages, which are not ours to fix.
+import { beforeAll, describe, expect, it } from "vitest";
+import { bugs, runsMax } from "../../bench/track-record/bugs.ts";
+import { installPackages } from "../../bench/track-record/projects.ts";
+import { search } from "../../bench/track-record/search.ts";
+
+beforeAll(installPackages);
+
+describe.each(bugs)("$report", (bug) => {
+  const shown = { kind: "violated", clause: expect.stringMatching(bug.clause) };
+  const options = { seed: 1, runs: runsMax, name: bug.isFound ? "bug" : "moreFaults" } as const;
+
+  it(`is found in ${bug.affected}${bug.isFound ? "" : " with more faults"}`, async () => {
+    expect(await search(bug, { ...options, version: bug.affected })).toMatchObject(shown);
+  });
+
+  if (!bug.isFound)
+    it("is missed with the default faults", async () => {
+      expect(await search(bug, { ...options, version: bug.affected, name: "bug" })).toMatchObject({ kind: "holds" });
+    });
+
+  if (bug.current !== bug.affected)
+    it(`is ${bug.isInCurrent ? "still" : "not"} in ${bug.current}`, async () => {
+      const outcome = await search(bug, { ...options, version: bug.current });
+      expect(outcome).toMatchObject(bug.isInCurrent ? shown : { kind: "holds" });
+    });
+});

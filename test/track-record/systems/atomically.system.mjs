@@ -1,0 +1,8 @@
+import { system } from "quorate/programs";
+import { hostsWith, keepsSettings } from "./settings.mjs";
+
+export const bug = system({
+  hosts: hostsWith("./atomically.mjs"),
+  faults: { fullDisks: 1 },
+  test: keepsSettings,
+});

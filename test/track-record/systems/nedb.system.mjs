@@ -1,0 +1,8 @@
+import { system } from "quorate/programs";
+import { hostsWith, keepsSettings } from "./settings.mjs";
+
+export const bug = system({
+  hosts: hostsWith("./nedb.mjs"),
+  faults: { powerLosses: 1 },
+  test: keepsSettings,
+});

@@ -1,0 +1,3 @@
+import cron from "node-cron";
+
+cron.schedule("*/5 * * * * *", () => console.log("job"), { recoverMissedExecutions: true });
