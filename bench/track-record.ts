@@ -34,6 +34,10 @@ const measure = async (bug: Bug, quorate: string): Promise<Row> => {
   for (let at = 0; at < searches; at++) {
     const seed = 1 + at * runsMax;
     const outcome = await search(bug, { version: bug.affected, seed, runs: runsMax, quorate });
+    if (at === 0 && quorate === root && bug.isFound === (outcome.kind === "holds")) {
+      console.error(`${bug.report}: the first search contradicts bugs.json. Set "isFound" to ${!bug.isFound} there.`);
+      process.exitCode = 1;
+    }
     if (outcome.kind === "holds") continue;
     if (outcome.kind === "violated" && new RegExp(bug.clause).test(outcome.clause)) {
       finds.push(outcome);

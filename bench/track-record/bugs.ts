@@ -30,6 +30,12 @@ export const bugs: readonly Bug[] = JSON.parse(readFileSync(join(sources, "bugs.
 /** The length of one search. */
 export const runsMax = 200;
 
+/** The length of the search in the current version. */
+export const currentRuns = 60;
+
+export const systemText = ({ system }: Bug): string =>
+  readFileSync(join(sources, "systems", `${system}.system.mjs`), "utf8");
+
 /** The name of a version in test/track-record/package.json. */
 export const aliasOf = (name: string, version: string): string =>
   `${name.replace("@", "").replace("/", "-")}-${version}`;

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { aliasOf, bugs, runsMax, sources } from "../../bench/track-record/bugs.ts";
+import { aliasOf, bugs, currentRuns, runsMax, sources, systemText } from "../../bench/track-record/bugs.ts";
 import { factsOf, meanText, missesHeading } from "../../bench/track-record/report.ts";
 
 const read = (file: string): string => readFileSync(join(sources, file), "utf8");
@@ -16,6 +16,7 @@ describe("the track record", () => {
     expect(factsIn(found)).toEqual(bugs.filter((bug) => bug.isFound).map(factsOf));
     expect(factsIn(missed)).toEqual(bugs.filter((bug) => !bug.isFound).map(factsOf));
     expect(page).toContain(`at most ${runsMax} runs`);
+    expect(page).toContain(`${currentRuns} runs found no violation`);
   });
 
   it("pins the affected and the current version of each package", () => {
@@ -26,8 +27,7 @@ describe("the track record", () => {
   });
 
   it("states each budget of faults that is not the default", () => {
-    for (const bug of bugs)
-      expect(/^ {2}faults: \{ (.*) \},$/m.exec(read(`systems/${bug.system}.system.mjs`))?.[1]).toBe(bug.faults);
+    for (const bug of bugs) expect(/^ {2}faults: \{ (.*) \},$/m.exec(systemText(bug))?.[1]).toBe(bug.faults);
   });
 
   it("counts a search that misses its bug with all its runs", () => {

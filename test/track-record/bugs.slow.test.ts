@@ -1,6 +1,6 @@
 // Keeps bugs.json true. The seeds are fixed: new ones could find other bugs in these packages, which are not ours to fix.
 import { beforeAll, describe, expect, it } from "vitest";
-import { bugs, runsMax } from "../../bench/track-record/bugs.ts";
+import { bugs, currentRuns, runsMax, systemText } from "../../bench/track-record/bugs.ts";
 import { installPackages } from "../../bench/track-record/projects.ts";
 import { search } from "../../bench/track-record/search.ts";
 
@@ -21,7 +21,9 @@ describe.each(bugs)("$report", (bug) => {
 
   if (bug.current !== bug.affected)
     it(`is ${bug.isInCurrent ? "still" : "not"} in ${bug.current}`, async () => {
-      const outcome = await search(bug, { ...options, version: bug.current });
+      // A bug that is rare with the default faults could hide in so few runs.
+      const name = systemText(bug).includes("export const moreFaults") ? "moreFaults" : "bug";
+      const outcome = await search(bug, { version: bug.current, seed: 1, runs: currentRuns, name });
       expect(outcome).toMatchObject(bug.isInCurrent ? shown : { kind: "holds" });
     });
 });

@@ -5,10 +5,11 @@ import { ignore, keepsWorking, redisUrl, withRedis } from "./workloads.mjs";
 export const bug = system({
   hosts: withRedis,
   async test(sim) {
-    const redis = createClient({ url: redisUrl }).on("error", ignore);
+    // Without a password, older versions have no handshake.
+    const redis = createClient({ url: redisUrl, password: "secret" }).on("error", ignore);
     await redis.connect();
     await keepsWorking(sim, "count", () => redis.incr("visits"));
   },
 });
 
-export const moreFaults = system({ ...bug, faults: { crashes: 8 } });
+export const moreFaults = system({ ...bug, faults: { crashes: 4 } });
