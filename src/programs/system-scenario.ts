@@ -35,7 +35,7 @@ const setupOf = (
     host: hostBoxes(start),
     faults,
     admit: admitRun,
-    weaken: withBoxCaveats,
+    weaken: (verdict, caveats) => withBoxCaveats(verdict, caveats, plan.notTried),
     storyOf,
     mayEdit: ({ name }) => editable.has(name),
   },
@@ -92,8 +92,11 @@ const starterWithFaults = (plan: SystemPlan, budget: SystemFaults): StartBoxes =
   const { runs, failureToStart } = calmRunsOf(plan);
   const steps = runs.map(({ faults }) => faults.steps);
   const sweep = new Sweep(budget, occasionsIn(runs, plan), steps, (kind) => victimsOf(plan, kind));
-  const swept = { ...plan, stepKeys: sweep.stepKeys, failureToStart };
-  return (engine) => new SystemRun(swept, engine, sweep.plan(engine.choices));
+  return (engine) => {
+    const place = engine.choices.forced(sweepDecision, 0, 0);
+    const searched = place === 0 ? plan : { ...plan, steps: sweep.steps, failureToStart };
+    return new SystemRun(searched, engine, sweep.plan(engine.choices, place));
+  };
 };
 
 const checkSettings = (given: SystemModel, settings: object): void => {

@@ -327,11 +327,14 @@ it.each([
 it.each([
   ["once, for an hour", "await sleep(3_600_000);", 0],
   ["twenty times", "for (let count = 0; count < 20; count++) await sleep(10_000);", 0],
+  ["beside a heartbeat", "setInterval(() => {}, 30_000).unref(); await sleep(3_600_000);", 0],
+  ["while it awaits a reply", 'await Promise.race([get("never"), sleep(200_000)]);', 1],
   ["between endless requests", "for (;;) await sleep(5_000).then(get);", 1],
   ["forever", "for (;;) await sleep(5_000);", 1],
 ])("a test that sleeps %s violates termination only if it never ends", async (_name, sleeping, status) => {
   const test = `const sleep = (ms) => new Promise((done) => setTimeout(done, ms)); ${call} ${sleeping} await get();`;
-  expect(await search(answers, test, "faults: {}", "", 1)).toEqual(says(status, status === 0 ? "" : "neither ends"));
+  const program = server('if (request.url !== "/never") response.end();');
+  expect(await search(program, test, "faults: {}", "", 1)).toEqual(says(status, status === 0 ? "" : "neither ends"));
 });
 
 it.each(["await sim.healed();", ""])(
@@ -350,14 +353,41 @@ it("is violated, and not undecided, if a program's exit fails the test", async (
     says(1, "the test fails"),
   ));
 
-it.each(["resets: 1", "crashes: 1", "pauses: 1, delays: 1"])(
-  "injects a fault into five runs in six with the budget %s",
-  async (budget) => {
-    const test = `${call} await sim.healed(); await sim.call("faults", () => Math.min(1, sim.faults().length));`;
-    const { text } = await search(answers, test, `faults: { ${budget} }`);
-    expect(text).toMatch(/faults: 1 ×10, 0 ×2 .* Faults hit [1-9]\d* of \d+ kinds of step/);
-  },
-);
+it("doesn't take a program that has served, and then exits, for one that never starts", async () => {
+  const program = server('response.end(() => request.url === "/exit" && process.exit(1));');
+  const test = `await sim.call("exit", () => get("exit")); await new Promise((done) => setTimeout(done, 100));
+    assert.equal(sim.faults().length, 0, "a fault has struck");`;
+  expect(await search(program, test, "faults: { pauses: 1, durationMsMax: 1 }")).toEqual(says(1, "a fault has struck"));
+});
+
+it("lets a program fail for longer while the test waits before its first call", async () => {
+  const program = `if (Date.now() % 86_400_000 < 8 * 3_600_000 + 15_000) process.exit(1); ${answers}`;
+  const test = `await new Promise((done) => setTimeout(done, 20_000)); ${call}`;
+  expect(await search(program, test, "faults: {}", "", 1)).toEqual(holds);
+});
+
+it("warns of a failed call, also if a manual host has not been started", async () => {
+  const hosts = 'faults: {}, hosts: { api: { run: "./api.mjs" }, job: { run: "./api.mjs", manual: true } }';
+  expect(await search(answers, call + wrongCall, hosts, "", 1)).toEqual(says(0, "! Warning: get()"));
+});
+
+it("names a stand-in beside a violation, which it may have caused", async () => {
+  const test = `${call} assert((await import("os")).hostname);`;
+  const { status, text } = await search(answers, test, 'faults: {}, standIns: { os: "./api.mjs" }', "", 1);
+  expect([status, text]).toEqual([1, expect.stringMatching(/✘ Test[^✔?]* Not tried: the real os on test/)]);
+});
+
+it.each([
+  ["resets: 1", '""'],
+  ["crashes: 1", '""'],
+  ["pauses: 1, delays: 1", '""'],
+  ["resets: 1", '["users", "orders"][sim.draw(2)]'],
+  ["pauses: 1", 'Math.random().toString(36).replace(/\\d/g, "x")'],
+])("injects a fault into five runs in six with the budget %s and the path %s", async (budget, path) => {
+  const test = `await sim.call("get", () => get(${path})); await sim.healed(); await sim.call("faults", () => Math.min(1, sim.faults().length));`;
+  const { text } = await search(answers, test, `faults: { ${budget} }`);
+  expect(text).toMatch(/faults: 1 ×10, 0 ×2 .* Faults hit [1-9]\d* of \d+ kinds of step/);
+});
 
 it("hits a step that is one among hundreds, and shrinks to that one fault", async () => {
   const program = `import fs from "node:fs";

@@ -2,6 +2,7 @@
 import { quotedLines } from "../../tools/errors/cli-error.ts";
 import { lastLinesText } from "../run/last-lines.ts";
 import type { Exit } from "../system.ts";
+import type { InitCaveats } from "./prepare-database.ts";
 
 type Cause =
   | { readonly kind: "failed"; readonly exit: Exit }
@@ -12,7 +13,7 @@ type Cause =
 
 type InitFailure = Cause & { readonly output: string };
 
-export type InitEnd = InitFailure | { readonly kind: "done" };
+export type InitEnd = InitFailure | { readonly kind: "done"; readonly caveats: InitCaveats };
 
 const dumpRemedy = "run it outside, and give the output of pg_dump as init";
 

@@ -6,6 +6,7 @@ import { fileURLToPath } from "node:url";
 import { usage } from "../../tools/errors/cli-error.ts";
 import { manifestUrl } from "../../tools/package/built-files.ts";
 import { type Host, hostsOf } from "../run/hosts.ts";
+import { isOnStandIn } from "../run/unused-stand-ins.ts";
 import type { Exit, ProgramHost, Simulator, System } from "../system.ts";
 import { runCalmly } from "../system-scenario.ts";
 import { inNewTurn } from "../system-tasks.ts";
@@ -30,12 +31,12 @@ interface InitHosts {
   readonly program: Host;
 }
 
-const initHostsOf = (file: string, serverName: string, init: ProgramHost): InitHosts => {
+const initHostsOf = (file: string, serverName: string, init: ProgramHost, standIns: System["standIns"]): InitHosts => {
   const hosts: System["hosts"] = {
     [serverName]: { postgres: {} },
     [`${serverName}-init`]: { ...init, manual: true, restart: "never" },
   };
-  const [test, server, program] = hostsOf(file, { hosts }) as [Host, Host, Host];
+  const [test, server, program] = hostsOf(file, { hosts, ...(standIns && { standIns }) }) as [Host, Host, Host];
   const startup = program.startup!;
   return {
     // The system's file may import the application, which would use the database too early. A JSON file does nothing.
@@ -88,18 +89,25 @@ const runToEnd = ({ test, server, program }: InitHosts, database: Database, seed
   if (clause !== undefined)
     return { kind: run.caveats.escape === undefined ? "threw" : "refused", why: clause, output };
   if (isLate) return { kind: "late", minutes: leadMs / 60_000, output };
-  return exit!.code === 0 ? { kind: "done" } : { kind: "failed", exit: exit!, output };
+  if (exit!.code !== 0) return { kind: "failed", exit: exit!, output };
+  const { notTried, summary } = run.caveats;
+  return { kind: "done", caveats: { notTried, remarks: summary!.remarks.filter(isOnStandIn) } };
 };
 
-const initProgramOf = (file: string, serverName: string, init: ProgramHost): InitProgram => {
-  const hosts = initHostsOf(file, serverName, init);
+const initProgramOf = (
+  file: string,
+  serverName: string,
+  init: ProgramHost,
+  standIns: System["standIns"],
+): InitProgram => {
+  const hosts = initHostsOf(file, serverName, init, standIns);
   return {
     host: hosts.program,
     async run(database, seed) {
       const hash = createHash("sha256");
       const server = hashingRequests(database.server, hash);
       const end = await inNewTurn(() => runToEnd(hosts, { ...database, server, stepSecondsMax: initSecondsMax }, seed));
-      if (end.kind === "done") return hash.digest("hex");
+      if (end.kind === "done") return { hash: hash.digest("hex"), caveats: end.caveats };
       // The server's own failure is the cause of whatever the program has seen.
       database.supervisor.check();
       throw usage(initFailureText(init.run, end, database.supervisor.log));
@@ -112,8 +120,7 @@ export const initProgramsOf = (file: string, { hosts, standIns }: System): Reado
   const programs = new Map<string, InitProgram>();
   for (const [name, host] of Object.entries(hosts)) {
     const init = "postgres" in host ? host.postgres.init : undefined;
-    if (typeof init === "object")
-      programs.set(name, initProgramOf(file, name, { ...init, standIns: { ...standIns, ...init.standIns } }));
+    if (typeof init === "object") programs.set(name, initProgramOf(file, name, init, standIns));
   }
   return programs;
 };

@@ -1,5 +1,6 @@
 import { createHash } from "node:crypto";
 import { CliError, quotedLines, usage } from "../../tools/errors/cli-error.ts";
+import type { Remark } from "../../tools/simulator/campaign/box-summary.ts";
 import type { DatabaseHost, System } from "../system.ts";
 import type { Server } from "./database.ts";
 import { compiledLibrary } from "./library.ts";
@@ -16,12 +17,19 @@ export interface Database {
   readonly id: string;
   /** The real time that one step may take, if it is not that of a run. */
   readonly stepSecondsMax?: number;
+  readonly initCaveats?: InitCaveats | undefined;
+}
+
+/** What every verdict has to say about an `init` that is a program. */
+export interface InitCaveats {
+  readonly notTried: readonly string[];
+  readonly remarks: readonly Remark[];
 }
 
 /** An `init` that is a program. */
 export interface Init {
-  /** Runs it on the kept data, and shuts the server down. Returns a hash of all that it has sent. */
-  run(database: Database, seed: number): Promise<string>;
+  /** Runs it on the kept data, and shuts the server down. `hash` is of all that it has sent. */
+  run(database: Database, seed: number): Promise<{ readonly hash: string; readonly caveats: InitCaveats }>;
 }
 
 /** Says what has gone wrong with a server, and adds its log. */
@@ -49,11 +57,13 @@ const prepareDatabase = async (
     const seed = createHash("sha256").update(name).digest().readUInt32BE();
     const hash = createHash("sha256").update(await server.prepare(supervisor, seed));
     supervisor.keep();
-    if (init !== undefined) {
-      hash.update(await init.run({ server, supervisor, id: "" }, seed));
+    const ran = await init?.run({ server, supervisor, id: "" }, seed);
+    if (ran !== undefined) {
+      hash.update(ran.hash);
       supervisor.keep();
     }
-    return { server, supervisor, id: `${server.version.replace(/[^\w.]/g, "")}-${hash.digest("hex").slice(0, 4)}` };
+    const id = `${server.version.replace(/[^\w.]/g, "")}-${hash.digest("hex").slice(0, 4)}`;
+    return { server, supervisor, id, initCaveats: ran?.caveats };
   } catch (thrown) {
     if (thrown instanceof CliError) throw new CliError(thrown.exitCode, `the host ${name}: ${thrown.message}`);
     throw usage(failureText(name, { server, supervisor }, (thrown as Error).message));

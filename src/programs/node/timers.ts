@@ -33,12 +33,14 @@ class Scheduled {
       this.#scope.runInAsyncScope(this.#callback, this, ...this.#args);
     };
     this.#task = delayMs === null ? this.#loop.soon(fire) : this.#loop.after(delayMs * 1_000, fire);
+    if (delayMs !== null && !repeats) this.#loop.timeouts?.set(this.#hold, this.#loop.nowUs + delayMs * 1_000);
     this.#hold.isActive = true;
     this._destroyed = false;
   }
 
   protected cancel(): void {
     if (this.#task !== null) this.#task.work = null;
+    this.#loop.timeouts?.delete(this.#hold);
     this.#hold.isActive = false;
     this._destroyed = true;
   }

@@ -13,11 +13,9 @@ const replacements = perProcess(() => new Map<object, unknown>());
 
 const separate = (prototype: object, name: string): void => {
   traced.set(prototype, name);
-  const own = Object.getOwnPropertyDescriptor(prototype, name);
-  const usual = (): unknown => own?.value ?? Reflect.get(Object.getPrototypeOf(prototype), name);
+  const usual = (): unknown => Reflect.get(Object.getPrototypeOf(prototype), name);
   Object.defineProperty(prototype, name, {
     configurable: true,
-    enumerable: own !== undefined,
     get: () => (current.process === null ? usual() : (replacements().get(prototype) ?? usual())),
     set(value: unknown) {
       Object.defineProperty(this, name, { value, configurable: true, enumerable: true, writable: true });
@@ -29,7 +27,6 @@ const separate = (prototype: object, name: string): void => {
 export const separateTracedMethods = (): void => {
   separate(builtin<typeof import("node:http")>("http").Server.prototype, "emit");
   separate(builtin<typeof import("node:https")>("https").Server.prototype, "emit");
-  separate(builtin<typeof import("node:net")>("net").Socket.prototype, "connect");
 };
 
 /** If a definition replaces such a method, applies it to the running process alone, and returns true. */

@@ -42,8 +42,8 @@ export interface CallSite {
   failed(error: unknown): void;
   /** Whether no fault has struck yet. */
   isUndisturbed(): boolean;
-  /** Whether the test has signalled a program, or has yet to start one. */
-  hasInterfered(): boolean;
+  /** Whether the test has sent a signal to a program. */
+  hasSignalled(): boolean;
   ended(call: PendingCall): void;
 }
 
@@ -179,7 +179,7 @@ export class Calls {
     }
     const why = errorText(error);
     this.#firstFailure ??= `${withPlace(text, origin)}: ${why}`;
-    if (this.#site.isUndisturbed() && !this.#site.hasInterfered())
+    if (this.#site.isUndisturbed() && !this.#site.hasSignalled())
       this.warnings = withWarning(this.warnings, {
         key: group,
         text: `${withPlace(text, origin)}, fails before any fault: ${why}. ${remedy}.`,

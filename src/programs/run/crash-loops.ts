@@ -33,9 +33,6 @@ const noExits: Readonly<Exits> = {
 const hasWorked = (machine: Machine, { hasFinished, failingUsMax, otherUsMax }: Exits): boolean =>
   hasFinished || Math.max(otherUsMax, machine.lifeUs) > 1.5 * failingUsMax + 10_000;
 
-/** A program gets this many starts, a second apart, to wait for the others. Loading a large one is costly. */
-const failedStartsMax = 10;
-
 /** `when` is a clause such as "although all faults are over". */
 export const crashLoopText = ({ name, latestOutput }: Machine, when: string): string =>
   `the host ${name} exits with an error at every start, ${when}. ${lastLinesText(latestOutput)}`;
@@ -63,7 +60,7 @@ export class CrashLoops {
   }
 
   /** Why a program has never started, if it has failed at least `startsMin` times. Ask only while no fault has struck. */
-  failureToStart(machine: Machine, startsMin: number = failedStartsMax): string | undefined {
+  failureToStart(machine: Machine, startsMin: number): string | undefined {
     const exits = this.#exits.get(machine.node) ?? noExits;
     return exits.errors >= startsMin && !hasWorked(machine, exits) ? exits.failureText : undefined;
   }

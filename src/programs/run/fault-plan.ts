@@ -40,13 +40,22 @@ export type Trigger = keyof Occasions;
 export const triggerOf = (kind: FaultKind): Trigger =>
   kind === "resets" || kind === "delays" ? "segments" : "moments";
 
+export interface AimedStep {
+  /** That of its kind. */
+  readonly key: string;
+  /** Its number among the steps of that kind, from 1. */
+  readonly count: number;
+  /** Whether it only counts while no other fault has struck. */
+  readonly isFallback: boolean;
+}
+
 export interface PlannedFault {
   readonly kind: FaultKind;
   readonly node: NodeId;
   /** The host whose occasions count. */
   readonly timedBy: NodeId;
-  /** The key of a kind of step, if only such steps count as occasions. */
-  readonly step?: string;
+  /** If set, the first of these steps is the occasion. */
+  readonly steps?: readonly AimedStep[];
   /** The number of the occasion, from 0. */
   readonly occasion: number;
   readonly durationMs: number;

@@ -4,6 +4,7 @@ import { damage } from "../disk/damage.ts";
 import type { Connection } from "../network/connection.ts";
 import type { InjectedFault } from "../system.ts";
 import {
+  type AimedStep,
   type FaultKind,
   faultNames,
   type Occasions,
@@ -36,9 +37,11 @@ const secondsText = (ms: number): string => (ms < 1_000 ? `${ms} ms` : `${(ms / 
 export class Faults {
   /** The occasions so far. */
   readonly counted: Occasions;
-  readonly steps: Steps = new Steps();
+  readonly steps: Steps;
   /** The keys of the kinds of step at which a fault has been injected. */
   readonly stepsHit: Set<string> = new Set();
+  /** The same for the steps that have occurred before any fault. */
+  readonly stepsSeen: Set<string> = new Set();
   readonly #engine: BoxEngine;
   readonly #machines: readonly Machine[];
   readonly #victims: ReadonlySet<NodeId>;
@@ -58,7 +61,9 @@ export class Faults {
     victims: readonly NodeId[],
     plan: readonly PlannedFault[],
     lastingMs: number,
+    recurringSteps: ReadonlySet<string> | undefined,
   ) {
+    this.steps = new Steps(recurringSteps);
     this.#lastingMs = lastingMs;
     this.#engine = engine;
     this.#machines = machines;
@@ -94,6 +99,10 @@ export class Faults {
     return Math.max(0, ...this.#injected.map(({ untilUs }) => untilUs));
   }
 
+  get hasBegun(): boolean {
+    return this.#phase !== "before";
+  }
+
   get hasStruck(): boolean {
     return this.#injected.length > 0;
   }
@@ -110,10 +119,13 @@ export class Faults {
   #due(trigger: Trigger, node: NodeId, effect: string | undefined): readonly PlannedFault[] {
     const occasion = this.counted[trigger][node]!++;
     const step = effect === undefined ? undefined : this.steps.count(trigger, node, effect);
+    const isThisStep = ({ key, count, isFallback }: AimedStep): boolean =>
+      key === step?.key && count === step.count && !(isFallback && this.hasStruck);
+    if (step !== undefined && !this.hasStruck) this.stepsSeen.add(step.key);
     const due = this.#plan.filter((fault) =>
-      fault.step === undefined
+      fault.steps === undefined
         ? fault.occasion === occasion && fault.timedBy === node && triggerOf(fault.kind) === trigger
-        : fault.step === step?.key && fault.occasion === step.count - 1 && !this.#spent.has(fault),
+        : fault.steps.some(isThisStep) && !this.#spent.has(fault),
     );
     for (const fault of due) this.#spent.set(fault, step?.key);
     return due;

@@ -23,13 +23,22 @@ const kindsMax = 4_096;
 /** Leaves out ids, numbers and binary data. */
 const wordsOf = (text: string): string => (text.match(/\b[A-Za-z]{3,}\b/g) ?? []).slice(0, wordsMax).join(" ");
 
+/** The steps that don't recur from run to run, such as those with random words, are one kind for each host. */
+export const otherKeyOf = ({ trigger, node }: Pick<StepKind, "trigger" | "node">): string => `${trigger} ${node}`;
+
 /** The kinds of step in one run. */
 export class Steps {
   readonly kinds: Map<string, StepKind> = new Map();
+  /** The keys of the kinds that recur. Undefined while they are being learnt. */
+  readonly #recurring: ReadonlySet<string> | undefined;
   /** By host: its effect since its last moment. */
   readonly #effects: (string | undefined)[] = [];
   /** By end of a connection: the words of its latest write. */
   readonly #writes = new Map<number, string>();
+
+  constructor(recurring: ReadonlySet<string> | undefined) {
+    this.#recurring = recurring;
+  }
 
   wrote(node: NodeId, { key, side }: Connection, { buffer, byteOffset, length }: Uint8Array): void {
     const own = wordsOf(Buffer.from(buffer, byteOffset, length).toString("latin1", 0, bytesReadMax));
@@ -55,7 +64,8 @@ export class Steps {
 
   /** Counts a step, and returns its kind. */
   count(trigger: Trigger, node: NodeId, effect: string): StepKind {
-    const key = `${trigger} ${node} ${effect}`;
+    const own = `${trigger} ${node} ${effect}`;
+    const key = this.#recurring?.has(own) === false ? otherKeyOf({ trigger, node }) : own;
     const count = (this.kinds.get(key)?.count ?? 0) + 1;
     const kind = { key, trigger, node, count };
     if (count > 1 || this.kinds.size < kindsMax) this.kinds.set(key, kind);

@@ -3,7 +3,6 @@
  * and consecutive seeds go through all pairs of a kind of fault and a kind of step.
  */
 import { type Choices, hashText, type NodeId } from "../../model/index.ts";
-import { sweepDecision } from "../../tools/simulator/engine/black-box.ts";
 import { PlanDraw } from "../../tools/simulator/faults/fault-plan.ts";
 import type { SystemFaults } from "../system.ts";
 import {
@@ -15,12 +14,20 @@ import {
   type PlannedFault,
   triggerOf,
 } from "./fault-plan.ts";
-import type { StepKind, Steps } from "./steps.ts";
+import { otherKeyOf, type StepKind, type Steps } from "./steps.ts";
 
 /** A host that a fault can hit, and the kind of step at which it does. */
 interface Target {
   readonly node: NodeId;
   readonly step: StepKind;
+}
+
+/** The keys of kinds of step. */
+export interface KnownSteps {
+  /** Those that recur from run to run. */
+  readonly recurring: ReadonlySet<string>;
+  /** Those that get faults. */
+  readonly swept: ReadonlySet<string>;
 }
 
 /** One run in this many has no fault, because faults hide plain races. */
@@ -37,6 +44,20 @@ const commonKinds = (runs: readonly Steps[]): readonly StepKind[] =>
       return seen.length < 2 ? [] : seen.sort((one, other) => one.count - other.count)[0]!;
     });
 
+/** For each host and trigger: its other steps as one kind, with their least count in a run. That may be 0. */
+const otherKinds = (runs: readonly Steps[], recurring: ReadonlySet<string>): ReadonlyMap<string, StepKind> => {
+  const all = runs.map(({ kinds }) => [...kinds.values()]);
+  const countIn = (kinds: readonly StepKind[], key: string): number =>
+    kinds.reduce((sum, kind) => (otherKeyOf(kind) === key && !recurring.has(kind.key) ? sum + kind.count : sum), 0);
+  const samples = new Map(all.flat().map((kind) => [otherKeyOf(kind), kind]));
+  return new Map(
+    [...samples].map(([key, sample]) => [
+      key,
+      { ...sample, key, count: Math.min(...all.map((kinds) => countIn(kinds, key))) },
+    ]),
+  );
+};
+
 const targetsOf = (kind: FaultKind, steps: readonly StepKind[], victims: readonly NodeId[]): readonly Target[] => {
   const trigger = triggerOf(kind);
   const fitting = steps.filter((step) => step.trigger === trigger);
@@ -49,8 +70,8 @@ const targetsOf = (kind: FaultKind, steps: readonly StepKind[], victims: readonl
 
 /** Plans the faults of each run of a system. */
 export class Sweep {
-  /** The keys of the kinds of step that get faults. */
-  readonly stepKeys: ReadonlySet<string>;
+  readonly steps: KnownSteps;
+  readonly #others: ReadonlyMap<string, StepKind>;
   readonly #budget: SystemFaults;
   readonly #occasions: Occasions;
   readonly #victimsOf: (kind: FaultKind) => readonly NodeId[];
@@ -63,7 +84,10 @@ export class Sweep {
     calmRuns: readonly Steps[],
     victimsOf: (kind: FaultKind) => readonly NodeId[],
   ) {
-    const steps = commonKinds(calmRuns);
+    const common = commonKinds(calmRuns);
+    const recurring = new Set(common.map(({ key }) => key));
+    this.#others = otherKinds(calmRuns, recurring);
+    const steps = [...common, ...[...this.#others.values()].filter(({ count }) => count > 0)];
     this.#budget = budget;
     this.#occasions = occasions;
     this.#victimsOf = victimsOf;
@@ -71,11 +95,12 @@ export class Sweep {
       .filter((kind) => budget[kind])
       .map((kind) => [kind, targetsOf(kind, steps, victimsOf(kind))] as const)
       .filter(([, targets]) => targets.length > 0);
-    this.stepKeys = new Set(this.#targets.flatMap(([, targets]) => targets.map(({ step }) => step.key)));
+    const aimedAt = this.#targets.flatMap(([, targets]) => targets.map(({ step }) => step));
+    this.steps = { recurring, swept: new Set(aimedAt.flatMap((step) => [step.key, otherKeyOf(step)])) };
   }
 
-  plan(choices: Choices): readonly PlannedFault[] {
-    const place = choices.forced(sweepDecision, 0, 0);
+  /** `place` is the value of `sweepDecision`. */
+  plan(choices: Choices, place: number): readonly PlannedFault[] {
     const random = (budget: SystemFaults) => drawFaults(choices, budget, this.#occasions, this.#victimsOf);
     if (place === 0 || this.#targets.length === 0) return random(this.#budget);
     if (place % calmEvery === 0) return [];
@@ -91,7 +116,12 @@ export class Sweep {
     const offset = Math.floor(((turn % this.#targets.length) * targets.length) / this.#targets.length);
     const { node, step } = targets[(offset + Math.floor(turn / this.#targets.length)) % targets.length]!;
     const draw = new PlanDraw(choices, "swept fault", 0);
-    const occasion = draw.below(step.count);
-    return { kind, node, timedBy: step.node, step: step.key, occasion, ...drawDuration(draw, this.#budget), draw };
+    const other = this.#others.get(otherKeyOf(step))!;
+    const steps = [
+      { key: step.key, count: 1 + draw.below(step.count), isFallback: false },
+      // A run with more other steps than usual has taken another way, on which the chosen step may never come.
+      { key: other.key, count: other.count + 1, isFallback: true },
+    ];
+    return { kind, node, timedBy: step.node, steps, occasion: 0, ...drawDuration(draw, this.#budget), draw };
   }
 }

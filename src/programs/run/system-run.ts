@@ -27,6 +27,7 @@ import type { Host } from "./hosts.ts";
 import { Machine, type RunSite } from "./machine.ts";
 import type { SystemProperty } from "./properties.ts";
 import { simulatorOf, type TestSite, warmUpUs } from "./simulator.ts";
+import type { KnownSteps } from "./sweep.ts";
 import { errorText, framesOf, valueText, withPlace } from "./texts.ts";
 import { Traffic } from "./traffic.ts";
 import { remarkOnStandIns } from "./unused-stand-ins.ts";
@@ -36,8 +37,7 @@ export interface SystemPlan extends Pick<System, "faults" | "timeoutMs" | "linea
   readonly hosts: readonly Host[];
   /** Finds the test among the exports of the system's file, which each run evaluates anew. */
   testOf(exports: Namespace): System["test"];
-  /** The keys of the kinds of step that get faults. */
-  readonly stepKeys?: ReadonlySet<string>;
+  readonly steps?: KnownSteps;
   /** Why a program didn't start in the runs without faults. No further run is worth its cost then. */
   readonly failureToStart?: string | undefined;
   /** What every verdict has to name as not tried. */
@@ -58,10 +58,12 @@ export const victimsOf = ({ hosts, faults }: SystemPlan, kind?: FaultKind): read
     return isNamed && !isSpared ? node : [];
   });
 
+/** A program gets this many starts to wait for the others, and more until the test has made its first call. */
+const failedStartsMax = 10;
 const startGapUs = 100_000;
 const timeoutMsDefault = 120_000;
-/** How often a test that sleeps gets more time. Otherwise a library's timers could keep a stuck test going forever. */
-const extensionsMax = 8;
+/** A sleep excuses a test for this long. Otherwise a library's timers could keep a stuck test going forever. */
+const sleepsUsMax = 2 * 3_600_000_000;
 
 /** The headings of the remarks on a test that passes. */
 const headings = {
@@ -96,6 +98,8 @@ export class SystemRun implements BoxRun {
   #hasSignalled = false;
   /** When the test last made a request, or looked at a host. */
   #lookedAtUs = 0;
+  /** Whether the test has sent data, and has got none since. */
+  #awaitsReply = false;
   #escape: string | undefined;
   #idle: string | undefined;
   /** Once the test has ended, only the programs can violate a property. */
@@ -107,14 +111,16 @@ export class SystemRun implements BoxRun {
     this.#plan = plan;
     this.#timeoutMs = plan.timeoutMs ?? timeoutMsDefault;
     this.#engine = engine;
-    this.#notTried = new Set(plan.notTried);
+    const inits = hosts.flatMap(({ database }) => database?.initCaveats ?? []);
+    this.#notTried = new Set([...(plan.notTried ?? []), ...inits.flatMap(({ notTried }) => notTried)]);
+    for (const { heading, key, item } of inits.flatMap(({ remarks }) => remarks)) this.#remarks.add(heading, key, item);
     this.#traffic = new Traffic(
       hosts.map(({ name }) => name),
       this.#remarks,
     );
     const site = this.#site();
     this.#machines = hosts.map((host, node) => new Machine(site, node, host));
-    this.faults = new Faults(engine, this.#machines, victimsOf(plan), planned, this.#timeoutMs);
+    this.faults = new Faults(engine, this.#machines, victimsOf(plan), planned, this.#timeoutMs, plan.steps?.recurring);
     this.#calls = new Calls({
       engine,
       linearizable,
@@ -122,22 +128,26 @@ export class SystemRun implements BoxRun {
       leaveOut: site.leaveOut,
       failed: (error) => this.#threw(testNode, error),
       isUndisturbed: () => !this.faults.hasStruck,
-      hasInterfered: () => this.#hasInterfered,
+      hasSignalled: () => this.#hasSignalled,
       ended: ({ atUs }) => {
+        // A call that has failed gets no reply.
+        this.#awaitsReply = false;
         if (this.faults.lastEndUs >= atUs) this.#remarks.refute(headings.noOverlap);
       },
     });
     if (plan.failureToStart !== undefined) this.#undecided(plan.failureToStart);
   }
 
-  get #hasInterfered(): boolean {
-    return this.#hasSignalled || this.#machines.some(({ host, starts }) => host.manual === true && starts === 0);
-  }
-
-  /** Why a program has failed at each of at least `startsMin` starts, although nothing has disturbed it. */
-  failureToStart(startsMin?: number): string | undefined {
-    if (this.faults.hasStruck || this.#hasInterfered) return undefined;
-    return this.#machines.flatMap((machine) => this.#crashLoops.failureToStart(machine, startsMin) ?? [])[0];
+  /**
+   * Why a program has failed at each of at least `startsMin` starts, although nothing has disturbed it. One that has
+   * accepted a connection has started, and one may wait for a host that the test has yet to start.
+   */
+  failureToStart(startsMin: number = this.faults.hasBegun ? failedStartsMax : 3 * failedStartsMax): string | undefined {
+    const isIncomplete = this.#machines.some(({ host, starts }) => host.manual === true && starts === 0);
+    if (this.faults.hasStruck || this.#hasSignalled || isIncomplete) return undefined;
+    return this.#machines
+      .filter(({ node }) => !this.#traffic.servers.has(node))
+      .flatMap((machine) => this.#crashLoops.failureToStart(machine, startsMin) ?? [])[0];
   }
 
   #site(): RunSite {
@@ -159,10 +169,14 @@ export class SystemRun implements BoxRun {
       stacks: [],
       wrote: (node, connection, bytes) => {
         if (node === testNode) this.#looked();
+        if (node === testNode) this.#awaitsReply = true;
         this.faults.steps.wrote(node, connection, bytes);
         this.#traffic.wrote(connection, bytes, node === testNode && this.#calls.pending.size === 0);
       },
-      beforeData: (node, connection) => this.faults.beforeData(node, connection),
+      beforeData: (node, connection) => {
+        if (node === testNode) this.#awaitsReply = false;
+        this.faults.beforeData(node, connection);
+      },
     };
     return {
       network,
@@ -182,12 +196,13 @@ export class SystemRun implements BoxRun {
     const outcomes = this.#crashLoops.addTo(this.#calls.outcomes, this.#machines, this.faults.hasStruck);
     if (this.faults.hasStruck) this.#remarks.refute(headings.noFault);
     remarkOnStandIns(this.#machines, this.#remarks);
-    const { stepKeys } = this.#plan;
+    const { steps } = this.#plan;
+    const swept = (keys: Iterable<string>): readonly string[] => [...keys].filter((key) => steps!.swept.has(key));
     const summary = {
       calls: this.#traffic.finish().reduce(withTally, this.#calls.tallies),
       remarks: this.#remarks.all,
       warnings: this.#calls.warnings,
-      steps: stepKeys && { count: stepKeys.size, hit: [...this.faults.stepsHit].filter((key) => stepKeys.has(key)) },
+      steps: steps && { seen: swept(this.faults.stepsSeen), hit: swept(this.faults.stepsHit) },
     };
     const logs = this.#plan.hosts.flatMap(({ name, database }) =>
       database ? failureText(name, database, "may be the cause") : [],
@@ -319,10 +334,12 @@ export class SystemRun implements BoxRun {
     if (this.#calls.isHealed) this.#remarks.refute(headings.noCheck);
   }
 
-  /** Whether the test waits for a timer, and doesn't poll. One hold of its loop is that of `#watchTime`. */
-  #sleeps({ loop }: SimulatedProcess): boolean {
-    const pollUsMax = Math.min(10_000_000, (this.#timeoutMs * 1_000) / 2);
-    return loop.holds > 1 && Number.isFinite(loop.nextUs) && loop.nextUs - this.#lookedAtUs > pollUsMax;
+  /** When the test wakes up, if it only sleeps: it awaits no reply, and it doesn't poll. */
+  #endOfSleepUs({ loop }: SimulatedProcess): number | undefined {
+    const endsUs = [...loop.timeouts!].flatMap(([{ hasRef }, dueUs]) => (hasRef ? dueUs : []));
+    const endUs = endsUs.reduce((one, other) => Math.min(one, other), Number.POSITIVE_INFINITY);
+    const isQuiet = endUs - this.#lookedAtUs > (this.#timeoutMs * 1_000) / 2;
+    return endsUs.length > 0 && isQuiet && !this.#awaitsReply ? endUs : undefined;
   }
 
   /** Keeps the test's process alive, and ends the run if a call or the test takes too long. */
@@ -331,14 +348,16 @@ export class SystemRun implements BoxRun {
     const calls = this.#calls;
     test.loop.holds++;
     calls.noteActivity();
-    let extensions = 0;
+    test.loop.timeouts = new Map();
+    const sleepsUntilUs = this.#engine.nowUs() + sleepsUsMax;
     const check = (): void => {
       const [oldest] = calls.pending.keys();
       const nowUs = this.#engine.nowUs();
       const leftUs = Math.max(oldest?.atUs ?? calls.activeAtUs, this.faults.lastEndUs) + timeoutMs * 1_000 - nowUs;
       if (leftUs > 0) return void this.#machines[testNode]!.after(Math.ceil(leftUs), check);
-      if (oldest === undefined && this.#sleeps(test) && extensions++ < extensionsMax) {
-        calls.noteActivity(Math.max(0, test.loop.nextUs - nowUs));
+      const wakesAtUs = oldest === undefined && nowUs < sleepsUntilUs ? this.#endOfSleepUs(test) : undefined;
+      if (wakesAtUs !== undefined) {
+        calls.noteActivity(Math.max(0, wakesAtUs - nowUs));
         return check();
       }
       const within = `within ${timeoutMs / 1_000} s (timeoutMs)`;

@@ -26,6 +26,8 @@ interface Exchange {
 
 /** Watches the connections of every run, for the wiring that never works: hosts, ports and paths. */
 export class Traffic {
+  /** The hosts that have accepted a connection. */
+  readonly servers: Set<NodeId> = new Set();
   #replies: readonly CallTally[] = [];
   readonly #names: readonly string[];
   readonly #remarks: Remarks;
@@ -52,6 +54,7 @@ export class Traffic {
       this.#remarks.add(closedPorts, target);
     } else if (payload.kind === "accept" && this.#targets.has(connection)) {
       this.#remarks.refute(closedPorts, this.#targets.get(connection));
+      this.servers.add(from);
       if (from !== to) this.#remarks.refute(idleHosts, this.#names[from]);
     }
   }

@@ -1,7 +1,9 @@
-import type { Remarks } from "../../tools/simulator/campaign/box-summary.ts";
+import type { Remark, Remarks } from "../../tools/simulator/campaign/box-summary.ts";
 import type { Machine } from "./machine.ts";
 
 const heading = "Stand-ins that are never loaded";
+
+export const isOnStandIn = (remark: Remark): boolean => remark.heading === heading;
 
 /** One of the whole system counts as loaded if any host has loaded it. */
 export const remarkOnStandIns = (machines: readonly Machine[], remarks: Remarks): void => {

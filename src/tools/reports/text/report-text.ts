@@ -44,8 +44,10 @@ const windowText = ({ windowMs }: RunReport): string => {
 };
 
 const stepsText = ({ summary, isReplay }: RunReport): string => {
-  const { count = 0, hit = [] } = summary?.steps ?? {};
-  return count === 0 || isReplay ? "" : `Faults hit ${grouped(hit.length)} of ${counted(count, "kind")} of step.`;
+  const { seen = [], hit = [] } = summary?.steps ?? {};
+  return seen.length === 0 || isReplay
+    ? ""
+    : `Faults hit ${grouped(hit.length)} of ${counted(seen.length, "kind")} of step.`;
 };
 
 /** Runs, time, hash; the injected faults, and when they ended. */
@@ -261,7 +263,7 @@ export const reportJson = ({
     ? {}
     : { adversary: { text: adversary.text, replay: adversary.replay, hash: adversary.hash } }),
   ...(summary === undefined ? {} : { calls: summary.calls, remarks: remarkTexts(summary) }),
-  ...(summary?.steps && { stepKinds: { all: summary.steps.count, hit: summary.steps.hit.length } }),
+  ...(summary?.steps && { stepKinds: { all: summary.steps.seen.length, hit: summary.steps.hit.length } }),
   verdicts: verdicts.map(({ property, kind, verdict, strength, exercised, clause, notTried, adversaryIn, replay }) => ({
     property,
     kind,

@@ -28,9 +28,9 @@ export interface Warning {
   readonly text: string;
 }
 
-/** The kinds of step that faults can hit, and the keys of those that they have hit. */
+/** The keys of the kinds of step that faults can hit, and of those that they have hit. */
 export interface StepCoverage {
-  readonly count: number;
+  readonly seen: readonly string[];
   readonly hit: readonly string[];
 }
 
@@ -82,7 +82,10 @@ export const withWarning = (warnings: readonly Warning[], added: Warning): reado
   warnings.length >= warningsMax || warnings.some(({ key }) => key === added.key) ? warnings : [...warnings, added];
 
 const joinSteps = (all: readonly StepCoverage[]): StepCoverage | undefined =>
-  all[0] && { count: all[0].count, hit: [...new Set(all.flatMap(({ hit }) => hit))] };
+  all[0] && {
+    seen: [...new Set(all.flatMap(({ seen, hit }) => [...seen, ...hit]))],
+    hit: [...new Set(all.flatMap(({ hit }) => hit))],
+  };
 
 /** Collects remarks. A refuted one stays refuted. */
 export class Remarks {

@@ -36,9 +36,20 @@ export const admitRun: BlackBoxes["admit"] = (totals, result, again, seed) => {
   return admitted;
 };
 
-/** Weakens a verdict by what the runs have left out. A violation stands. */
-export const withBoxCaveats = (verdict: Verdict, caveats: BoxCaveats | undefined): Verdict => {
-  if (caveats === undefined || verdict.verdict === "violated") return verdict;
+/**
+ * Weakens a verdict by what the runs have left out. A violation stands. But it names what was replaced or missing, which
+ * may be its cause. That is all but `untriedFaults`.
+ */
+export const withBoxCaveats = (
+  verdict: Verdict,
+  caveats: BoxCaveats | undefined,
+  untriedFaults: readonly string[] = [],
+): Verdict => {
+  if (caveats === undefined) return verdict;
+  if (verdict.verdict === "violated") {
+    const replaced = caveats.notTried.filter((what) => !untriedFaults.includes(what));
+    return replaced.length === 0 ? verdict : { ...verdict, notTried: replaced.join("; ") };
+  }
   const { broken = {}, succeeded = {} } = caveats;
   const [name] = Object.keys(broken)
     .filter((one) => succeeded[one] !== true)
