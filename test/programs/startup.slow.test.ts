@@ -170,6 +170,25 @@ it.each([
   expect(status).toBe(2);
 });
 
+it("a refusal also names the dependency that makes the call", async () => {
+  const main = 'import { init } from "tracer"; init();';
+  const { text } = await search({ ...withAddon, "main.mjs": main, "system.mjs": systemWith({ run: "main.mjs" }) }, 1);
+  expect(text).toContain("Or replace only hooker");
+});
+
+it("a host follows NODE_PATH after its packages and before tsconfig's baseUrl, and answers lodash's probe", async () => {
+  const files = {
+    "tsconfig.json": '{ "compilerOptions": { "baseUrl": "app/src" } }',
+    "app/src/origin.ts": 'module.exports = "source";',
+    "app/dist/origin.js": 'module.exports = "built";',
+    "app/dist/both.js": 'console.log("hidden");',
+    "app/dist/main.js": 'require("both"); console.log(require("origin"), process.binding("util").isDate(new Date()));',
+  };
+  const check = 'assert.equal(sim.output("api"), "required\\nbuilt true\\n");';
+  const { status, text } = await searchService({ run: "app/dist/main.js", env: { NODE_PATH: "./dist" } }, check, files);
+  expect(status, text).toBe(0);
+});
+
 it("refuses a top-level import that needs a stand-in, and advises import() in the test", async () => {
   const system = `import "images"; ${systemWith({ run: "fake.cjs" }, "", { images: "./fake.cjs" })}`;
   const { status, text } = await search({ ...withAddon, "system.mjs": system }, 1);

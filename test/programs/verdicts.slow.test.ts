@@ -342,7 +342,8 @@ it.each(["await sim.healed();", ""])(
   async (end) => {
     const line = `[Nest] 100 - 01/15/2027, 8:00:00 AM ERROR [ExceptionHandler] ${"long ".repeat(20)}SECRET is missing`;
     const program = `console.log("\\x1b[31m${line}\\x1b[39m\\n    at start (/a.js:1:1)\\nbye"); process.exit(1);`;
-    expect(await search(program, call + end, "faults: { crashes: 1 }", "", 100)).toEqual(
+    const host = 'standIns: { unused: "./api.mjs" }';
+    expect(await search(program, call + end, "faults: { crashes: 1 }", host, 100)).toEqual(
       says(2, `without any fault. Its output ends with: | ${line} | bye 1 random run`),
     );
   },

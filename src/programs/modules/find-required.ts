@@ -8,9 +8,27 @@ import { isOptionalAddon, missingAddon } from "./optional-addons.ts";
 import { noteImport } from "./stand-in-advice.ts";
 import { standInFor } from "./stand-ins.ts";
 
+const resolvedIfAny = (specifier: string, importer: string): string | undefined => {
+  try {
+    return outside(() => resolvedRequire(specifier, importer));
+  } catch {
+    return undefined;
+  }
+};
+
+/** As in Node, NODE_PATH comes after the installed packages. It comes before the `baseUrl` of a tsconfig.json. */
+const findInNodePath = (specifier: string, importer: string): string | undefined => {
+  const { env, folder } = running().command;
+  if (env["NODE_PATH"] === undefined || /^[./]/.test(specifier)) return undefined;
+  const usual = resolvedIfAny(specifier, importer);
+  if (usual !== undefined && (!usual.startsWith("/") || usual.includes("/node_modules/"))) return undefined;
+  const folders = env["NODE_PATH"].split(":").filter((one) => one !== "");
+  return folders.flatMap((one) => resolvedIfAny(resolve(folder, one, specifier), importer) ?? [])[0];
+};
+
 const findReal = (specifier: string, importer: string): string => {
   try {
-    const path = outside(() => resolvedRequire(specifier, importer));
+    const path = findInNodePath(specifier, importer) ?? outside(() => resolvedRequire(specifier, importer));
     if (!outside(() => isOptionalAddon(specifier, importer, path))) return path;
     running().machine.leaveOut(`the optional native addon ${specifier}`);
     throw missingAddon(specifier, importer);

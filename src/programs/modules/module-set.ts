@@ -40,7 +40,7 @@ const fileAt = (path: string): CompiledFile | undefined => {
   if (isThreadStream(path)) return { kind: "simulated", value: threadStreamClass };
   const file = outside(() => compiledFile(path));
   if (file.kind === "commonjs" && !file.isStrict) watchImplicitGlobals();
-  return file.kind === "refused" ? refuse(file.what, file.remedy) : file;
+  return file.kind === "refused" ? refuse(file.what, file.remedy, path) : file;
 };
 
 const preloadedBy = (option: "require" | "import"): readonly string[] =>

@@ -70,7 +70,12 @@ export const standInAdviser = (): Adviser => {
   return (refusal, file) => {
     const folder = installedPackageOf(file);
     if (folder === undefined || standIns === undefined) return refusal;
-    const found = outside(() => importToReplace([...imports.values()], folder));
-    return found === undefined ? refusal : `${refusal}. ${adviceOn(found.specifier, standIns)}`;
+    const all = [...imports.values()];
+    const found = outside(() => importToReplace(all, folder));
+    if (found === undefined) return refusal;
+    const inner = all.find(({ path }) => outside(() => installedPackageOf(path)) === folder)!;
+    const isNested = outside(() => installedPackageOf(found.path)) !== folder && !file.endsWith(".node");
+    const other = isNested ? `. Or replace only ${inner.specifier}, the dependency that makes this call` : "";
+    return `${refusal}. ${adviceOn(found.specifier, standIns)}${other}`;
   };
 };

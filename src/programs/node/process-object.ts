@@ -5,6 +5,7 @@ import { constants } from "node:os";
 import { resolve } from "node:path";
 import { Readable, Writable } from "node:stream";
 import { StringDecoder } from "node:string_decoder";
+import { types } from "node:util";
 import { fail } from "../disk/inode.ts";
 import { sourceMaps } from "../modules/stack-traces.ts";
 import { perProcess, running, type SimulatedProcess } from "../process/simulated-process.ts";
@@ -142,6 +143,8 @@ const methods = {
     sourceMaps().isEnabled = isEnabled;
   },
   hasUncaughtExceptionCaptureCallback: () => false,
+  // lodash asks for the tests of types.
+  binding: (name: unknown) => (name === "util" ? { ...types } : refuse("process.binding")),
   loadEnvFile: refusing("process.loadEnvFile", "set env for the host"),
 };
 

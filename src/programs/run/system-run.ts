@@ -195,7 +195,7 @@ export class SystemRun implements BoxRun {
     const why = this.isOver ? this.#escape : "a run reached the limit on events before its end: shorten the test";
     const outcomes = this.#crashLoops.addTo(this.#calls.outcomes, this.#machines, this.faults.hasStruck);
     if (this.faults.hasStruck) this.#remarks.refute(headings.noFault);
-    remarkOnStandIns(this.#machines, this.#remarks);
+    remarkOnStandIns(this.#machines, this.#remarks, this.#hasTestEnded);
     const { steps } = this.#plan;
     const swept = (keys: Iterable<string>): readonly string[] => [...keys].filter((key) => steps!.swept.has(key));
     const summary = {

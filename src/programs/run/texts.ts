@@ -31,7 +31,9 @@ const messageOf = (error: unknown): string => {
 /** The message, and that of the cause: `fetch failed` alone says nothing. */
 export const errorText = (error: unknown): string => {
   const { cause } = Object(error);
-  const text = cause === undefined ? messageOf(error) : `${messageOf(error)}: ${messageOf(cause)}`;
+  const messages = new Set([messageOf(error), ...(cause === undefined ? [] : [messageOf(cause)])]);
+  // A message may quote a stack.
+  const text = [...messages].join(": ").replace(/\n\s+at .*:\d+:\d+\)?$/gm, "");
   return shortened(stripVTControlCharacters(text).replace(/\s+/g, " ").trim(), errorLengthMax);
 };
 

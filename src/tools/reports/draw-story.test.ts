@@ -69,6 +69,16 @@ it("keeps the calls and each row's first occurrence, before later repeats with o
   expect(["book()", "INSERT", "SELECT", "no job"].map((text) => story.split(text).length - 1)).toEqual([4, 1, 1, 1]);
 });
 
+it("keeps the first reply before a long loop of equal calls", () => {
+  const build = new TraceBuilder(["test", "api"]);
+  for (let count = 0; count < 30; count++) {
+    build.add("call", 0, { path: storyPath, name: "read()" });
+    const reply = { path: storyPath, name: "404" };
+    if (count < 5) build.add("deliver", 0, { ...reply, peer: 1, cause: build.add("send", 1, { ...reply, peer: 0 }) });
+  }
+  expect(drawStory(build.trace(), [], { width: 80 }, 10)).toContain("404");
+});
+
 it("a long row of a loss keeps its cause", () => {
   const story = storyOf((build) => {
     build.add("note", 1, { path: storyPath, data: { isClose: true }, name: `lost, reset: ${"long ".repeat(40)}` });

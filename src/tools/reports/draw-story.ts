@@ -18,6 +18,8 @@ interface Row {
 /** The rows around a fault show the request that it hit, and the retry. */
 const rowsBeforeFault = 3;
 const rowsAfterFault = 4;
+/** More equal calls are a loop of retries. */
+const equalCallsMax = 4;
 const remarksMax = 4;
 const diskCallsMax = 4;
 const remarkLengthMax = 160;
@@ -186,7 +188,10 @@ const foldsOf = (rows: readonly Row[], marked: ReadonlySet<EventId>, rowsMax: nu
     ...[...near, ...faults].slice(-rowsMax / 2),
   ]);
   const repeated = repetitionsIn(rows, sortOfRow);
-  const weightOf = (row: Row): number => Number(row.event.kind === "call" || !repeated.has(row));
+  const weightOf = (row: Row): number => {
+    const { ordinal } = repeated.get(row) ?? {};
+    return ordinal === undefined ? 2 : Number(row.event.kind === "call" && ordinal <= equalCallsMax);
+  };
   const chosen = rowsThatFit(left, kept, rowsMax, weightOf);
   for (const row of left) if (!chosen.has(row)) fold(row, noRoom);
   return folds;
