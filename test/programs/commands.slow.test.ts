@@ -78,7 +78,7 @@ describe("assertHolds", () => {
   });
 
   it.each([
-    [urlOf("api.system.mjs"), "add #NAME to the path, one of broken, right"],
+    [urlOf("api.system.mjs"), "add #NAME to the path, one of broken, flaky, right"],
     [urlOf("absent.mjs"), "there is no file"],
     [new URL("data:text/javascript,"), "needs the URL of a file"],
   ])("rejects %s with a usage error", (url, text) =>

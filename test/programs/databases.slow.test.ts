@@ -324,6 +324,14 @@ it.each([
   ),
 );
 
+it("names the stand-ins of init, both the used and the unused ones", async () => {
+  const host = withProgram.replace("cwd:", 'standIns: { dns: "./fake.cjs", typo: "./fake.cjs" }, cwd:');
+  const files = { ...programFiles('await import("dns"); await db.end();'), "fake.cjs": "" };
+  expect(await search(host, call, { files, runs: 1 })).toEqual(
+    says(0, "the real dns on db-init", "never loaded: typo on db-init"),
+  );
+});
+
 it("shows the log of a server that is stuck in init", async () => {
   const files = { "init.sql": "SELECT pg_sleep(20);" };
   expect(await search(withTable, call, { files })).toEqual(

@@ -387,7 +387,7 @@ it.each([
 ])("injects a fault into five runs in six with the budget %s and the path %s", async (budget, path) => {
   const test = `await sim.call("get", () => get(${path})); await sim.healed(); await sim.call("faults", () => Math.min(1, sim.faults().length));`;
   const { text } = await search(answers, test, `faults: { ${budget} }`);
-  expect(text).toMatch(/faults: 1 ×10, 0 ×2 .* Faults hit [1-9]\d* of \d+ kinds of step/);
+  expect(text).toMatch(/faults: 1 ×10, 0 ×2 .* Faults hit [1-9]\d* of \d+ kinds? of step/);
 });
 
 it("hits a step that is one among hundreds, and shrinks to that one fault", async () => {
