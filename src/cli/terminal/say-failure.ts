@@ -1,9 +1,9 @@
+import { placeOfException } from "../../model/text/source-line.ts";
 import { isAccessRefusal } from "../../service/replication/access-control.ts";
 import { packageVersion } from "../../service/wire/package-version.ts";
 import { type Failure, failureOf, quoteMark } from "../../tools/errors/cli-error.ts";
 import { exitFault, exitUsage } from "../../tools/errors/exit-code.ts";
 import { escapeControls } from "../../tools/reports/text/terminal-text.ts";
-import { placeOfException } from "../../tools/simulator/engine/exception-text.ts";
 import { complain } from "./terminal.ts";
 
 /** An error message as one sentence on one line. */

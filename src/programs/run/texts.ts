@@ -32,8 +32,7 @@ const messageOf = (error: unknown): string => {
 export const errorText = (error: unknown): string => {
   const { cause } = Object(error);
   const messages = new Set([messageOf(error), ...(cause === undefined ? [] : [messageOf(cause)])]);
-  // A message may quote a stack.
-  const text = [...messages].join(": ").replace(/\n\s+at .*:\d+:\d+\)?$/gm, "");
+  const text = [...messages].join(": ");
   return shortened(stripVTControlCharacters(text).replace(/\s+/g, " ").trim(), errorLengthMax);
 };
 

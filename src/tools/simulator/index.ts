@@ -5,7 +5,7 @@ export * from "./campaign/shrink.ts";
 export type { Item } from "./engine/agenda.ts";
 export { agendaOf } from "./engine/create-agenda.ts";
 export * from "./engine/event-heap.ts";
-export { sourceLineOf, thrownText } from "./engine/exception-text.ts";
+export { thrownText } from "./engine/exception-text.ts";
 export { AgendaFullError, type PendingEvent } from "./engine/ordered-agenda.ts";
 export * from "./engine/recorder.ts";
 export * from "./engine/run.ts";

@@ -1,7 +1,7 @@
 import { Session } from "node:inspector";
 import { SourceMap, type SourceMapPayload } from "node:module";
+import { sourceLineOf } from "../../model/text/source-line.ts";
 import { builtFile } from "../package/built-files.ts";
-import { sourceLineOf } from "../simulator/index.ts";
 import { handInScript } from "./hand-in-script.ts";
 
 /** Milliseconds that a worker gets to report its position. It first lists all its scripts, which can take seconds. */

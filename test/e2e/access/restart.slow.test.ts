@@ -89,7 +89,7 @@ it("serves nothing by the rights in its snapshot until it has caught up, and the
   expect(await root.ask(save)).toMatchObject({ kind: "snapshot bytes" });
 });
 
-it("still serves serializable reads and snapshots in a cluster without users", async () => {
+it("without users, still serves serializable reads, but no backup of a state that may lack its log", async () => {
   await using local = await LocalReplicas.start({ open: false, etcd: "plain" });
   const { security } = readReplicaConfiguration(local.cluster.replicaFiles.get(0)!);
   await takeSnapshot(local, async () => {
@@ -100,7 +100,7 @@ it("still serves serializable reads and snapshots in a cluster without users", a
   await restartAlone(local);
   using raw = await RawClient.open(security, 0, local.servers.get(0)!.clientAddress);
   expect(await raw.query({ key: "access" }, "serializable")).toMatchObject({ kind: "done" });
-  expect(await raw.ask(save)).toMatchObject({ kind: "snapshot bytes" });
+  expect(await raw.ask(save)).toMatchObject({ kind: "snapshot refused", why: "not ready" });
   using etcd = EtcdClient.of(local.cluster);
   expect((await etcd.call("MemberList", {})).members).toHaveLength(3);
 });

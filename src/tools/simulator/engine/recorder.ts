@@ -8,6 +8,7 @@ import {
   type TraceEvent,
   type TraceKind,
 } from "../../../model/index.ts";
+import { placeOfException } from "../../../model/text/source-line.ts";
 import {
   type AnyProperty,
   type Inspection,
@@ -22,7 +23,7 @@ import { predicateOf } from "../../checkers/properties/invariant.ts";
 import { thrownId } from "../../checkers/properties/thrown-id.ts";
 import { Witness } from "../occurrences/witness.ts";
 import { BodyHash } from "./body-hash.ts";
-import { type ExceptionFacts, messageWithLine, placeOfException } from "./exception-text.ts";
+import { type ExceptionFacts, messageWithLine } from "./exception-text.ts";
 
 /** A property violation and the events that caused it. */
 export interface Violation extends ExceptionFacts {
