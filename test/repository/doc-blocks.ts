@@ -243,7 +243,8 @@ export function checkPage(page: string, { runsPrograms = true } = {}): readonly 
   const blocks = blocksOf(markdown);
   const folder = folderFor(page);
   const code = blocks.filter(({ language }) => language === "ts" || language === "js");
-  for (const { file, text } of [...code, ...blocks.filter(({ file }) => /\.(?:sql|json)$/.test(file))]) {
+  const data = blocks.filter(({ language, file }) => /^(?:sql|json)$/.test(language) && file.endsWith(`.${language}`));
+  for (const { file, text } of [...code, ...data]) {
     mkdirSync(dirname(join(folder, file)), { recursive: true });
     writeFileSync(join(folder, file), text);
   }
