@@ -50,6 +50,7 @@ it.each([
   ["Module.prototype._compile", `require("module").prototype._compile = () => {}`],
   ["module.register", `require("module").register("./system.mjs")`],
   ["require.extensions for .mjs", `require.extensions[".mjs"] = () => {}; require("./system.mjs")`],
+  ["require.extensions for .mjs", `require.extensions[".mjs"] = () => {}; require("./system")`],
   ["addon.node", `require("./addon.node")`],
   ["process.dlopen", `process.dlopen(module, "./addon.node")`],
   ["process.binding", `process.binding("fs")`],

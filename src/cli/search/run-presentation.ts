@@ -6,7 +6,7 @@ import { propertyTitle } from "../../tools/reports/text/property-title.ts";
 import { happenedIn, reportJson, reportText, violationText, wasShrunk } from "../../tools/reports/text/report-text.ts";
 import { plainTerminal } from "../../tools/reports/text/terminal-text.ts";
 import { verdictLines } from "../../tools/reports/text/verdict-text.ts";
-import { warningsOf } from "../../tools/reports/warnings.ts";
+import { warningLinesOf, warningsOf } from "../../tools/reports/warnings.ts";
 import type { TestCase } from "../terminal/junit.ts";
 import type { Presentation } from "../terminal/presentation.ts";
 import { terminalOf } from "../terminal/terminal.ts";
@@ -25,7 +25,7 @@ const casesOf = (report: RunReport, file: FileArguments | undefined): readonly T
       // Always give the replay string of the shrunk run, however long it is. Unlike a terminal, a file has room for it.
       details:
         violation === undefined
-          ? [line, ...warningsOf(report).map((text) => `Warning: ${text}`), ...happenedIn(report)].join("\n")
+          ? [line, ...warningLinesOf(report), ...happenedIn(report)].join("\n")
           : violationText({ ...violation, unshrunkReplay: undefined }, plainTerminal, quoted(file)),
     };
   });

@@ -3,6 +3,7 @@ import { dirname } from "node:path";
 import { running } from "../process/simulated-process.ts";
 import { type CompiledFile, searchFolders } from "./compiled-files.ts";
 import { findRequired } from "./find-required.ts";
+import { resolveOnHost } from "./host-files.ts";
 import { RequireExtensions } from "./require-extensions.ts";
 import {
   defineRequireHooks,
@@ -67,7 +68,7 @@ export class CommonJsModules {
     resolve.paths = () => [...searchFolders(dirname(importer))];
     const require = (specifier: string): unknown => {
       const hooks = this.#hooks();
-      if (hooks === undefined) return this.require(findRequired(specifier, importer), parent);
+      if (hooks === undefined) return this.require(this.#find(specifier, importer), parent);
       return hooks.prototype.require.call(requirer(), specifier);
     };
     Object.assign(require, { resolve, cache: this.cache, extensions: this.extensions.handlers });
@@ -96,6 +97,18 @@ export class CommonJsModules {
   /** Does what `--require` does. The module gets a parent, since some modules take the lack of one for being main. */
   preload(specifier: string, importer: string): void {
     this.requireOf(importer, newModule("internal/preload", importer, null))(specifier);
+  }
+
+  /** Node also tries the extensions that have a handler. Such a file is then refused, and not reported as missing. */
+  #find(specifier: string, importer: string): string {
+    try {
+      return findRequired(specifier, importer);
+    } catch (error) {
+      const { handled } = this.extensions;
+      const path = handled.length === 0 ? undefined : resolveOnHost(String(specifier), importer, handled);
+      if (path === undefined) throw error;
+      return path;
+    }
   }
 
   #add(filename: string, parent: Requirer | null): CommonJsModule {

@@ -25,6 +25,11 @@ export class RequireExtensions {
     },
   );
 
+  /** The extensions for which the program has set a handler. */
+  get handled(): readonly string[] {
+    return [...this.#setters.keys()];
+  }
+
   refuseIfHandled(path: string): void {
     for (const [extension, setter] of this.#setters)
       if (path.endsWith(extension)) refuse(`require.extensions for ${extension}`, noRewriting, setter);

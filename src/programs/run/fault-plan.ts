@@ -49,15 +49,16 @@ export interface AimedStep {
   readonly isFallback: boolean;
 }
 
+export type Occasion =
+  /** The moment or segment of a host that has this number, from 0. */
+  | { readonly kind: "counted"; readonly node: NodeId; readonly number: number }
+  /** The first of these steps that occurs. */
+  | { readonly kind: "aimed"; readonly steps: readonly AimedStep[] };
+
 export interface PlannedFault {
   readonly kind: FaultKind;
   readonly node: NodeId;
-  /** The host whose occasions count. */
-  readonly timedBy: NodeId;
-  /** If set, the first of these steps is the occasion. */
-  readonly steps?: readonly AimedStep[];
-  /** The number of the occasion, from 0. */
-  readonly occasion: number;
+  readonly occasion: Occasion;
   readonly durationMs: number;
   readonly durationMsMax: number;
   /** For the remaining details. */
@@ -103,9 +104,12 @@ export const drawFaults = (
       const node = draw.pick(nodes);
       const isIdle = counts[node] === 0;
       const timedBy = isIdle && !isAtEnds && draw.chance(0.5) ? busiest : node;
-      const occasion = Math.floor(
-        (counts[isIdle ? busiest : node]! * draw.pick(stretches) * draw.below(steps)) / steps,
-      );
-      return { kind, node, timedBy, occasion, ...drawDuration(draw, budget), draw };
+      const count = counts[isIdle ? busiest : node]! * draw.pick(stretches);
+      const occasion: Occasion = {
+        kind: "counted",
+        node: timedBy,
+        number: Math.floor((count * draw.below(steps)) / steps),
+      };
+      return { kind, node, occasion, ...drawDuration(draw, budget), draw };
     });
   });

@@ -117,16 +117,16 @@ export class Faults {
   }
 
   #due(trigger: Trigger, node: NodeId, effect: string | undefined): readonly PlannedFault[] {
-    const occasion = this.counted[trigger][node]!++;
+    const number = this.counted[trigger][node]!++;
     const step = effect === undefined ? undefined : this.steps.count(trigger, node, effect);
     const isThisStep = ({ key, count, isFallback }: AimedStep): boolean =>
       key === step?.key && count === step.count && !(isFallback && this.hasStruck);
     if (step !== undefined && !this.hasStruck) this.stepsSeen.add(step.key);
-    const due = this.#plan.filter((fault) =>
-      fault.steps === undefined
-        ? fault.occasion === occasion && fault.timedBy === node && triggerOf(fault.kind) === trigger
-        : fault.steps.some(isThisStep) && !this.#spent.has(fault),
-    );
+    const isNow = ({ kind, occasion }: PlannedFault): boolean =>
+      occasion.kind === "counted"
+        ? occasion.number === number && occasion.node === node && triggerOf(kind) === trigger
+        : occasion.steps.some(isThisStep);
+    const due = this.#plan.filter((fault) => isNow(fault) && !this.#spent.has(fault));
     for (const fault of due) this.#spent.set(fault, step?.key);
     return due;
   }

@@ -122,6 +122,6 @@ export class Sweep {
       // A run with more other steps than usual has taken another way, on which the chosen step may never come.
       { key: other.key, count: other.count + 1, isFallback: true },
     ];
-    return { kind, node, timedBy: step.node, steps, occasion: 0, ...drawDuration(draw, this.#budget), draw };
+    return { kind, node, occasion: { kind: "aimed", steps }, ...drawDuration(draw, this.#budget), draw };
   }
 }

@@ -29,6 +29,7 @@ import type { SystemProperty } from "./properties.ts";
 import { simulatorOf, type TestSite, warmUpUs } from "./simulator.ts";
 import type { KnownSteps } from "./sweep.ts";
 import { errorText, framesOf, valueText, withPlace } from "./texts.ts";
+import { TimeWatch } from "./time-watch.ts";
 import { Traffic } from "./traffic.ts";
 import { remarkOnStandIns } from "./unused-stand-ins.ts";
 
@@ -62,8 +63,6 @@ export const victimsOf = ({ hosts, faults }: SystemPlan, kind?: FaultKind): read
 const failedStartsMax = 10;
 const startGapUs = 100_000;
 const timeoutMsDefault = 120_000;
-/** A sleep excuses a test for this long. Otherwise a library's timers could keep a stuck test going forever. */
-const sleepsUsMax = 2 * 3_600_000_000;
 
 /** The headings of the remarks on a test that passes. */
 const headings = {
@@ -87,6 +86,7 @@ export class SystemRun implements BoxRun {
   readonly #engine: BoxEngine;
   readonly #machines: readonly Machine[];
   readonly #calls: Calls;
+  readonly #watch: TimeWatch;
   readonly #exitWaiters: TestSite["exitWaiters"] = new Map();
   readonly #crashLoops = new CrashLoops();
   readonly #notTried: Set<string>;
@@ -96,10 +96,6 @@ export class SystemRun implements BoxRun {
   readonly #connectionCounts = new Map<NodeId, number>();
   /** Whether the test has sent a signal to a program. */
   #hasSignalled = false;
-  /** When the test last made a request, or looked at a host. */
-  #lookedAtUs = 0;
-  /** Whether the test has sent data, and has got none since. */
-  #awaitsReply = false;
   #escape: string | undefined;
   #idle: string | undefined;
   /** Once the test has ended, only the programs can violate a property. */
@@ -131,9 +127,17 @@ export class SystemRun implements BoxRun {
       hasSignalled: () => this.#hasSignalled,
       ended: ({ atUs }) => {
         // A call that has failed gets no reply.
-        this.#awaitsReply = false;
+        this.#watch.awaitsReply = false;
         if (this.faults.lastEndUs >= atUs) this.#remarks.refute(headings.noOverlap);
       },
+    });
+    this.#watch = new TimeWatch({
+      engine,
+      machine: this.#machines[testNode]!,
+      calls: this.#calls,
+      faults: this.faults,
+      timeoutMs: this.#timeoutMs,
+      stuck: (clause, marked) => this.#violate("calls", testNode, clause, { marked }),
     });
     if (plan.failureToStart !== undefined) this.#undecided(plan.failureToStart);
   }
@@ -169,12 +173,12 @@ export class SystemRun implements BoxRun {
       stacks: [],
       wrote: (node, connection, bytes) => {
         if (node === testNode) this.#looked();
-        if (node === testNode) this.#awaitsReply = true;
+        if (node === testNode) this.#watch.awaitsReply = true;
         this.faults.steps.wrote(node, connection, bytes);
         this.#traffic.wrote(connection, bytes, node === testNode && this.#calls.pending.size === 0);
       },
       beforeData: (node, connection) => {
-        if (node === testNode) this.#awaitsReply = false;
+        if (node === testNode) this.#watch.awaitsReply = false;
         this.faults.beforeData(node, connection);
       },
     };
@@ -256,7 +260,7 @@ export class SystemRun implements BoxRun {
     const { database } = this.#plan.hosts[process.machine.node]!;
     if (database !== undefined) return this.#launchDatabase(process, database);
     const isTest = process.machine.node === testNode;
-    if (isTest) this.#watchTime(process);
+    if (isTest) this.#watch.start(process);
     modules().start((exports) => {
       if (isTest) void this.#test(process, exports);
     });
@@ -330,44 +334,8 @@ export class SystemRun implements BoxRun {
   }
 
   #looked(): void {
-    this.#lookedAtUs = this.#engine.nowUs();
+    this.#watch.looked();
     if (this.#calls.isHealed) this.#remarks.refute(headings.noCheck);
-  }
-
-  /** When the test wakes up, if it only sleeps: it awaits no reply, and it doesn't poll. */
-  #endOfSleepUs({ loop }: SimulatedProcess): number | undefined {
-    const endsUs = [...loop.timeouts!].flatMap(([{ hasRef }, dueUs]) => (hasRef ? dueUs : []));
-    const endUs = endsUs.reduce((one, other) => Math.min(one, other), Number.POSITIVE_INFINITY);
-    const isQuiet = endUs - this.#lookedAtUs > (this.#timeoutMs * 1_000) / 2;
-    return endsUs.length > 0 && isQuiet && !this.#awaitsReply ? endUs : undefined;
-  }
-
-  /** Keeps the test's process alive, and ends the run if a call or the test takes too long. */
-  #watchTime(test: SimulatedProcess): void {
-    const timeoutMs = this.#timeoutMs;
-    const calls = this.#calls;
-    test.loop.holds++;
-    calls.noteActivity();
-    test.loop.timeouts = new Map();
-    const sleepsUntilUs = this.#engine.nowUs() + sleepsUsMax;
-    const check = (): void => {
-      const [oldest] = calls.pending.keys();
-      const nowUs = this.#engine.nowUs();
-      const leftUs = Math.max(oldest?.atUs ?? calls.activeAtUs, this.faults.lastEndUs) + timeoutMs * 1_000 - nowUs;
-      if (leftUs > 0) return void this.#machines[testNode]!.after(Math.ceil(leftUs), check);
-      const wakesAtUs = oldest === undefined && nowUs < sleepsUntilUs ? this.#endOfSleepUs(test) : undefined;
-      if (wakesAtUs !== undefined) {
-        calls.noteActivity(Math.max(0, wakesAtUs - nowUs));
-        return check();
-      }
-      const within = `within ${timeoutMs / 1_000} s (timeoutMs)`;
-      if (oldest === undefined) this.#violate("calls", testNode, `the test neither ends nor makes a call ${within}`);
-      else
-        this.#violate("calls", testNode, withPlace(`${oldest.text} does not end ${within}`, oldest.origin), {
-          marked: [oldest.event],
-        });
-    };
-    check();
   }
 
   #threw(node: NodeId, error: unknown, how = "fails"): void {

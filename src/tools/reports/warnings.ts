@@ -18,11 +18,14 @@ export const warningsOf = (report: RunReport): readonly string[] =>
     ? [...(report.summary?.warnings ?? []).map(({ text }) => text), ...timeWarnings(report)]
     : [];
 
+/** The same, as they are printed. */
+export const warningLinesOf = (report: RunReport): readonly string[] =>
+  warningsOf(report).map((text) => `Warning: ${text}`);
+
 /** Makes every verdict undecided if there is a warning. */
 export const strictly = (report: RunReport): RunReport => {
-  const warnings = warningsOf(report);
-  if (warnings.length === 0) return report;
-  const clause = warnings.map((text) => `Warning: ${text}`).join("\n");
+  const clause = warningLinesOf(report).join("\n");
+  if (clause === "") return report;
   // This strength keeps other shards from overruling the verdict.
   const strength = { by: "budget", runs: report.runs } as const;
   return { ...report, verdicts: report.verdicts.map((verdict) => ({ ...undecided(verdict, clause), strength })) };

@@ -8,6 +8,7 @@ import { bugReportOf } from "../reports/known-bug.ts";
 import { type RandomSearchOptions, randomSearch } from "../reports/random-search.ts";
 import type { RunReport } from "../reports/reports.ts";
 import { tellExample, tellStory } from "../reports/story.ts";
+import { strategyOf } from "../simulator/campaign/run-sources.ts";
 import { blackBoxesOf } from "../simulator/engine/black-box.ts";
 import {
   type CampaignOptions,
@@ -27,14 +28,15 @@ import type { SearchSite } from "./search-site.ts";
 import type { RunTask, SearchNote } from "./search-task.ts";
 
 /** The facts about a prepared scenario that are known before it runs. */
-export const noteOf = ({ scenario, replayId }: Loaded, { model, parameters, setup }: Prepared): SearchNote => ({
+export const noteOf = ({ scenario, replayId }: Loaded, prepared: Prepared): SearchNote => ({
   replayId,
   scenario: scenario.id,
   title: scenario.title,
-  model,
-  parameters,
-  isOfPrograms: blackBoxesOf(setup) && true,
-  properties: statedProperties(scenario, setup).map(({ id, name, kind, text }) => ({
+  model: prepared.model,
+  parameters: prepared.parameters,
+  isOfPrograms: blackBoxesOf(prepared.setup) && true,
+  strategy: strategyOf(prepared),
+  properties: statedProperties(scenario, prepared.setup).map(({ id, name, kind, text }) => ({
     property: id,
     ...(name === undefined ? {} : { name }),
     kind,

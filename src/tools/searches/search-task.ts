@@ -5,6 +5,7 @@ import type { StoredRun } from "../reports/cell.ts";
 import type { Drawing } from "../reports/draw-violation.ts";
 /* The messages between the command and its search workers: plain data. */
 import type { RunReport } from "../reports/reports.ts";
+import type { Strategy } from "../simulator/campaign/run-sources.ts";
 import type { Replay } from "../simulator/index.ts";
 
 /** A scenario of the lab, or one in a user's file. */
@@ -216,6 +217,7 @@ export interface SearchNote {
   readonly model: SystemModel;
   readonly parameters: Parameters;
   readonly isOfPrograms?: boolean | undefined;
+  readonly strategy: Strategy;
   readonly properties: readonly Pick<Verdict, "property" | "name" | "kind" | "text">[];
   readonly found?: readonly FoundViolation[];
   /** The report so far, once the runs have ended and shrinking has begun. */

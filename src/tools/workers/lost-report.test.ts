@@ -10,7 +10,15 @@ import { makePulse, WorkerLostError } from "./worker-pool.ts";
 const model = { network: "reliable", nodes: "crash-stop", timing: "asynchronous" } as const;
 const task = { kind: "run", scenario: { kind: "file", path: "my.ts" }, code: "c", seed: 10, model, set: {} } as never;
 const properties = [{ property: "P", kind: "safety", text: "" }] as const;
-const note: SearchNote = { replayId: "file:a", scenario: "my", title: "", model, parameters: {}, properties };
+const note: SearchNote = {
+  replayId: "file:a",
+  scenario: "my",
+  title: "",
+  model,
+  parameters: {},
+  strategy: "plain",
+  properties,
+};
 const names = { id: "my", replayId: "file:a" };
 const lostBy = (reason: WorkerLostError["reason"]) => new WorkerLostError(reason, "with 3", { place: "my.ts:4" });
 

@@ -66,8 +66,7 @@ const replayOf = (task: RunTask | ReplayTask, note: SearchNote, runs: number, ph
     code: task.code,
     model: note.model,
     parameters: note.parameters,
-    // A scenario without rounds ignores the edit that asks for them.
-    source: sourceAt(task.seed, runs, note.isOfPrograms === true ? "sweep" : "by round"),
+    source: sourceAt(task.seed, runs, note.strategy),
     property: thrownId,
   });
 };

@@ -36,7 +36,8 @@ const planned = ({ kind, host, seconds: [from, until] }: ScriptedFault): Planned
   const choices = { below: () => 0, chance: (...args: number[]) => args[3] === 0.5 || kind === "cut" };
   const draw = new PlanDraw(choices as unknown as Choices, kind, 0);
   const [node, durationMs] = [1 + sides.indexOf(host), (until - from) * 1_000];
-  return { kind: kinds[kind], node, timedBy: node, occasion: 0, durationMs, durationMsMax: durationMs, draw };
+  const occasion = { kind: "counted", node, number: 0 } as const;
+  return { kind: kinds[kind], node, occasion, durationMs, durationMsMax: durationMs, draw };
 };
 
 const simulate = (one: Case, number: number): readonly SimulatedRun[] => {

@@ -6,7 +6,7 @@ import { sentenceOf } from "../../trace/index.ts";
 import { type DrawnViolation, isOfUpgrade } from "../draw-violation.ts";
 import { missesBug, outcomeOf } from "../outcome.ts";
 import { hashUnknown, type RunReport } from "../reports.ts";
-import { warningsOf } from "../warnings.ts";
+import { warningLinesOf } from "../warnings.ts";
 import { bugText, missedBugText } from "./bug-text.ts";
 import { occurrenceLines, occurrencesJson } from "./occurrences-text.ts";
 import { processesCaveats, processesEffort } from "./processes-text.ts";
@@ -168,7 +168,7 @@ export const happenedIn = (report: RunReport): readonly string[] =>
 const verdictsText = (report: RunReport, terminal: Terminal): string => {
   const { verdicts, isOfPrograms } = report;
   if (isOfPrograms !== true)
-    return verdictLines(verdictsShown(report), terminal, wasShrunk(report), happenedIn(report), warningsOf(report));
+    return verdictLines(verdictsShown(report), terminal, wasShrunk(report), happenedIn(report), warningLinesOf(report));
   const brief = verdicts.map(({ clause, ...verdict }, at): Verdict => {
     const repeatsCases = [verdicts[at - 1], verdict].every(
       (one) => one?.verdict === "holds" && one.exercised === verdict.exercised,
@@ -180,7 +180,7 @@ const verdictsText = (report: RunReport, terminal: Terminal): string => {
       ...(clause !== undefined && !isExplainedLater && { clause }),
     };
   });
-  return verdictLines(brief, terminal, wasShrunk(report), happenedIn(report), warningsOf(report));
+  return verdictLines(brief, terminal, wasShrunk(report), happenedIn(report), warningLinesOf(report));
 };
 
 /** The report as text. */

@@ -77,7 +77,7 @@ const happenedText = (text: string, { width, ascii }: Terminal): string =>
   `  ${wrapText(ascii ? text.replaceAll("×", "x") : text, width, " ".repeat(indent)).trimStart()}`;
 
 const warningText = (text: string, { width, paint }: Terminal): string =>
-  `  ${paint("!", "yellow", "bold")} ${paint(wrapText(`Warning: ${text}`, width, " ".repeat(indent)).trimStart(), "yellow")}`;
+  `  ${paint("!", "yellow", "bold")} ${paint(wrapText(text, width, " ".repeat(indent)).trimStart(), "yellow")}`;
 
 /** A paragraph for each property, and right under them the warnings and the sentences of `happened`. */
 export const verdictLines = (

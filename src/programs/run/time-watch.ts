@@ -1,0 +1,70 @@
+// Tells a test that is stuck from one that only sleeps.
+import type { EventId } from "../../model/index.ts";
+import type { BoxEngine } from "../../tools/simulator/engine/black-box.ts";
+import type { SimulatedProcess } from "../process/simulated-process.ts";
+import type { Calls } from "./calls.ts";
+import type { Faults } from "./faults.ts";
+import type { Machine } from "./machine.ts";
+import { withPlace } from "./texts.ts";
+
+/** What the watch needs of its run. */
+export interface WatchSite {
+  readonly engine: BoxEngine;
+  /** The host of the test. */
+  readonly machine: Machine;
+  readonly calls: Calls;
+  readonly faults: Faults;
+  readonly timeoutMs: number;
+  stuck(clause: string, marked: readonly EventId[]): void;
+}
+
+/** A sleep excuses a test for this long. Otherwise a library's timers could keep a stuck test going forever. */
+const sleepsUsMax = 2 * 3_600_000_000;
+
+export class TimeWatch {
+  /** Whether the test has sent data, and has got none since. */
+  awaitsReply = false;
+  readonly #site: WatchSite;
+  #lookedAtUs = 0;
+
+  constructor(site: WatchSite) {
+    this.#site = site;
+  }
+
+  /** The test makes a request, or looks at a host. */
+  looked(): void {
+    this.#lookedAtUs = this.#site.engine.nowUs();
+  }
+
+  /** Keeps the test's process alive, and ends the run if a call or the test takes too long. */
+  start(test: SimulatedProcess): void {
+    test.loop.holds++;
+    test.loop.timeouts = new Map();
+    this.#site.calls.noteActivity();
+    this.#check(test, this.#site.engine.nowUs() + sleepsUsMax);
+  }
+
+  #check(test: SimulatedProcess, sleepsUntilUs: number): void {
+    const { engine, machine, calls, faults, timeoutMs, stuck } = this.#site;
+    const checkAgain = (): void => this.#check(test, sleepsUntilUs);
+    const [oldest] = calls.pending.keys();
+    const nowUs = engine.nowUs();
+    const leftUs = Math.max(oldest?.atUs ?? calls.activeAtUs, faults.lastEndUs) + timeoutMs * 1_000 - nowUs;
+    if (leftUs > 0) return void machine.after(Math.ceil(leftUs), checkAgain);
+    const within = `within ${timeoutMs / 1_000} s (timeoutMs)`;
+    if (oldest !== undefined)
+      return stuck(withPlace(`${oldest.text} does not end ${within}`, oldest.origin), [oldest.event]);
+    const wakesAtUs = nowUs < sleepsUntilUs ? this.#endOfSleepUs(test) : undefined;
+    if (wakesAtUs === undefined) return stuck(`the test neither ends nor makes a call ${within}`, []);
+    calls.noteActivity(Math.max(0, wakesAtUs - nowUs));
+    checkAgain();
+  }
+
+  /** When the test wakes up, if it only sleeps: it awaits no reply, and it doesn't poll. */
+  #endOfSleepUs({ loop }: SimulatedProcess): number | undefined {
+    const endsUs = [...loop.timeouts!].flatMap(([{ hasRef }, dueUs]) => (hasRef ? dueUs : []));
+    const endUs = endsUs.reduce((one, other) => Math.min(one, other), Number.POSITIVE_INFINITY);
+    const isQuiet = endUs - this.#lookedAtUs > (this.#site.timeoutMs * 1_000) / 2;
+    return endsUs.length > 0 && isQuiet && !this.awaitsReply ? endUs : undefined;
+  }
+}
