@@ -11,7 +11,7 @@ import { propertiesOf } from "./run/properties.ts";
 import { drawDecision } from "./run/simulator.ts";
 import { storyOf } from "./run/story.ts";
 import { Sweep } from "./run/sweep.ts";
-import { type SystemPlan, SystemRun, settingDecision, victimsOf } from "./run/system-run.ts";
+import { type SystemPlan, SystemRun, settingDecision, splitSetting, victimsOf } from "./run/system-run.ts";
 import type { SystemFaults } from "./system.ts";
 
 /** TCP makes the links reliable. Delays are bounded, except for the faults in the budget. */
@@ -41,21 +41,29 @@ const setupOf = (
   },
 });
 
-/** Runs a system once without faults. With `leadMs`, its wall clocks start that long before those of other runs. */
+interface CalmOptions {
+  /** The wall clocks start this long before those of other runs. */
+  readonly leadMs?: number;
+  /** The test draws its largest size. No write is split, since its pieces would count as further steps. */
+  readonly isLargest?: boolean;
+}
+
+/** Runs a system once without faults. */
 export const runCalmly = (
   plan: SystemPlan,
   seed: number,
-  leadMs = 0,
+  { leadMs = 0, isLargest = false }: CalmOptions = {},
 ): { readonly run: SystemRun; readonly clause: string | undefined } => {
   let run: SystemRun | undefined;
   const setup = setupOf(plan, [], (engine) => {
     const clockMs: typeof engine.clockMs = (node, which) =>
       engine.clockMs(node, which) - (which === "wall" ? leadMs : 0);
-    run = new SystemRun(plan, { ...engine, clockMs }, []);
+    run = new SystemRun(plan, { ...engine, clockMs }, { faults: [], sizeShareMin: isLargest ? 1 : 0 });
     return run;
   });
   const calm = scenario({ id: "calm", title: "calm", model, parameters: {}, setup: () => setup });
-  const { violations, caveats }: InternalRunResult = runOnce(prepare(calm), { kind: "seed", seed, edits: [] });
+  const edits = isLargest ? [{ name: settingDecision, which: splitSetting, count: 0, value: 0 }] : [];
+  const { violations, caveats }: InternalRunResult = runOnce(prepare(calm), { kind: "seed", seed, edits });
   return { run: run!, clause: caveats?.escape ?? violations[0]?.clause };
 };
 
@@ -70,28 +78,29 @@ const occasionsIn = (runs: readonly SystemRun[], { hosts }: SystemPlan): Occasio
   return { moments: meanOf("moments"), segments: meanOf("segments") };
 };
 
-/** The runs without faults. They end early if a program doesn't start, and `failureToStart` then says why. */
-const calmRunsOf = (
+/** Runs without faults. They end early if a program doesn't start, and `failureToStart` then says why. */
+const probesOf = (
   plan: SystemPlan,
 ): { readonly runs: readonly SystemRun[]; readonly failureToStart?: string | undefined } => {
   const runs: SystemRun[] = [];
-  const failures: (string | undefined)[] = [];
   for (const seed of countedSeeds) {
-    const { run, clause } = runCalmly(plan, seed);
+    const { run } = runCalmly(plan, seed);
     runs.push(run);
-    const failureToStart = run.failureToStart();
-    if (failureToStart !== undefined) return { runs, failureToStart };
-    // A short test passes before a program has used all its starts. A violation is reported as such.
-    failures.push(clause === undefined ? run.failureToStart(1) : undefined);
+    if (run.wasHopeless) return { runs, failureToStart: run.failureToStart(1) };
   }
+  const failures = runs.map((run) => run.failureToStart(1));
   return { runs, failureToStart: failures.includes(undefined) ? undefined : failures[0] };
 };
 
-/** Learns where faults can strike, and returns the function that starts a run with faults. */
-const starterWithFaults = (plan: SystemPlan, budget: SystemFaults): StartBoxes => {
-  const { runs, failureToStart } = calmRunsOf(plan);
-  const steps = runs.map(({ faults }) => faults.steps);
-  const sweep = new Sweep(budget, occasionsIn(runs, plan), steps, (kind) => victimsOf(plan, kind));
+/** Learns whether the programs start and where faults can strike. Returns the function that starts a run. */
+const starterOf = (plan: SystemPlan, budget: SystemFaults): StartBoxes => {
+  const probe = { ...plan, isProbe: true };
+  const { runs, failureToStart } = probesOf(probe);
+  const isSized = failureToStart === undefined && runs.some(({ hasDrawn }) => hasDrawn);
+  const largest = isSized ? runCalmly(probe, 1, { isLargest: true }).run.faults.steps : undefined;
+  const usual = runs.map(({ faults }) => faults.steps);
+  const space = { budget, counted: occasionsIn(runs, plan), victimsOf: (kind: FaultKind) => victimsOf(plan, kind) };
+  const sweep = new Sweep(space, usual, largest);
   return (engine) => {
     const place = engine.choices.forced(sweepDecision, 0, 0);
     const searched = place === 0 ? plan : { ...plan, steps: sweep.steps, failureToStart };
@@ -123,11 +132,10 @@ export const systemScenario = (id: string, given: SystemPlan): AnyScenario => {
   const budget = given.faults ?? faultsDefault;
   const used = faultKinds.filter((kind) => budget[kind]);
   const plan = { ...given, notTried: notTriedOf(given, used) };
-  let startWithFaults: StartBoxes | undefined;
+  let starter: StartBoxes | undefined;
   const start: StartBoxes = (engine) => {
-    if (used.length === 0) return new SystemRun(plan, engine, []);
-    startWithFaults ??= starterWithFaults(plan, budget);
-    return startWithFaults(engine);
+    starter ??= starterOf(plan, budget);
+    return starter(engine);
   };
   return scenario({
     id,

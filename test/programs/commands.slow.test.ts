@@ -62,7 +62,10 @@ describe("assertHolds", () => {
       warnings: [warning],
       verdicts: Array(3).fill({ verdict: "holds" }),
     });
-    expect(JSON.parse(strict!.stdout).verdicts).toMatchObject(Array(3).fill({ verdict: "unknown", clause: warning }));
+    expect(JSON.parse(strict!.stdout)).toMatchObject({
+      warnings: [warning],
+      verdicts: Array(3).fill({ verdict: "unknown", clause: warning }),
+    });
   });
 
   it("rejects with the story, and with a string that `quorate replay` takes", async () => {

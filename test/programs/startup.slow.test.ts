@@ -210,8 +210,8 @@ it("stand-ins replace modules for the test and the hosts, and the verdict names 
   const { status, text } = await search({ ...service, ...withAddon, ...files }, 2);
   expect(status, text).toBe(0);
   expect(text).toMatch(/Stand-ins that are never loaded: typo on api (?!.*absent.*Not tried)/);
-  for (const used of ["both on api", "images on api", "absent on api", "images on test"])
-    expect(text).toContain(`the real ${used}`);
+  const listed = [...text.matchAll(/the real (\w+(?: on \w+)?)/g)].map(([, used]) => used);
+  expect(listed.sort()).toEqual(["absent", "both on api", "images", "images on api"]);
 });
 
 it("a host has its own hooks into require, and pino's transports are named as not tried", async () => {

@@ -22,6 +22,7 @@ export default system({ hosts: { api: { run: "./api.mjs", ${host} } }, ${fields}
 
 const answers = server('response.end("yes");');
 const call = 'await sim.call("get", () => get());';
+const sleeps = (seconds: number): string => `await new Promise((done) => setTimeout(done, ${seconds}_000));`;
 const says = (status: number, text: string) => ({ status, text: expect.stringContaining(text) });
 const holds = says(0, "");
 
@@ -107,7 +108,7 @@ it("shrinks a drawn number towards 0", async () =>
   ));
 
 it("says that there is more than it lists as not tried", async () => {
-  const test = `${call} for (let at = 0; at < 20; at++) await fetch("http://h" + at).catch(() => {});`;
+  const test = `${call} for (let at = 0; at < 50; at++) await fetch("http://h" + at).catch(() => {});`;
   expect(await search(answers, test)).toEqual(says(0, "which is no host of the system; and more"));
 });
 
@@ -328,13 +329,22 @@ it.each([
   ["once, for an hour", "await sleep(3_600_000);", 0],
   ["twenty times", "for (let count = 0; count < 20; count++) await sleep(10_000);", 0],
   ["beside a heartbeat", "setInterval(() => {}, 30_000).unref(); await sleep(3_600_000);", 0],
-  ["while it awaits a reply", 'await Promise.race([get("never"), sleep(200_000)]);', 1],
+  ["for days, between calls", `for (const _ of "abc") { await sleep(86_400_000); ${call} }`, 0],
+  [
+    "after a message without a reply",
+    '(await import("net")).connect(80, "api").write("GET"); await sleep(300_000);',
+    0,
+  ],
+  [
+    "beside a promise that never settles",
+    "void (async () => { for (;;) await sleep(70_000); })(); await new Promise(() => {});",
+    1,
+  ],
   ["between endless requests", "for (;;) await sleep(5_000).then(get);", 1],
   ["forever", "for (;;) await sleep(5_000);", 1],
 ])("a test that sleeps %s violates termination only if it never ends", async (_name, sleeping, status) => {
   const test = `const sleep = (ms) => new Promise((done) => setTimeout(done, ms)); ${call} ${sleeping} await get();`;
-  const program = server('if (request.url !== "/never") response.end();');
-  expect(await search(program, test, "faults: {}", "", 1)).toEqual(says(status, status === 0 ? "" : "neither ends"));
+  expect(await search(answers, test, "faults: {}", "", 1)).toEqual(says(status, status === 0 ? "" : "neither ends"));
 });
 
 it.each(["await sim.healed();", ""])(
@@ -348,6 +358,32 @@ it.each(["await sim.healed();", ""])(
     );
   },
 );
+
+it.each([
+  ["after seconds, and the test is short", 6_000, `${call} await sim.healed();`, "faults: { crashes: 1 }"],
+  ["after seconds, and the test is long", 6_000, `${call} ${sleeps(10)} await sim.healed();`, "faults: { crashes: 1 }"],
+  ["at once, and the budget is empty", 0, call, "faults: {}"],
+  [
+    "at once, beside a manual host",
+    0,
+    `${call} ${sleeps(10)} await sim.healed();`,
+    'hosts: { api: { run: "./api.mjs" }, job: { run: "./api.mjs", manual: true } }',
+  ],
+])("is undecided after one run if a program gives up %s", async (_name, lifeMs, test, fields) => {
+  const program = `setTimeout(() => { console.log("no database"); process.exit(1); }, ${lifeMs});`;
+  expect(await search(program, test, fields)).toEqual({
+    status: 2,
+    text: expect.stringMatching(/without any fault. Its output ends with:.* no database.* 1 random run/),
+  });
+});
+
+it("is violated by a worker that works, and then fails on a job at every start", async () => {
+  const worker = `import fs from "node:fs";
+    if (fs.existsSync("/tmp/job")) process.exit(1);
+    setTimeout(() => { fs.writeFileSync("/tmp/job", ""); process.exit(1); }, 4_000);`;
+  const test = `await sim.call("add", () => {}); ${sleeps(20)} await sim.healed();`;
+  expect(await search(worker, test, "faults: { pauses: 1 }")).toEqual(says(1, "although all faults are over"));
+});
 
 it("is violated, and not undecided, if a program's exit fails the test", async () =>
   expect(await search(server("process.exit(1);"), `${call} await get();`, "faults: { delays: 1 }")).toEqual(
@@ -372,10 +408,28 @@ it("warns of a failed call, also if a manual host has not been started", async (
   expect(await search(answers, call + wrongCall, hosts, "", 1)).toEqual(says(0, "! Warning: get()"));
 });
 
+it("warns again once a host that the test has restarted has run for 10 seconds", async () => {
+  const test = (seconds: number): string =>
+    `${call} await sim.stop("api"); await sim.start("api"); ${sleeps(seconds)} ${wrongCall}`;
+  expect((await search(answers, test(9), "faults: {}", "", 1)).text).not.toContain("Warning");
+  expect(await search(answers, test(11), "faults: {}", "", 1)).toEqual(says(0, "! Warning: get()"));
+});
+
+it("says that there are more warnings than it lists", async () => {
+  const test = `for (const name of "abcdef") for (const work of [get, () => Promise.reject()]) await sim.call(name, work);`;
+  expect(await search(answers, test, "faults: {}", "", 1)).toEqual(says(0, "! Warning: Further calls fail"));
+});
+
+it("names a stand-in beside an undecided verdict, which it may have caused", async () => {
+  const test = `await sim.call("name", async () => (await import("os")).hostname());`;
+  const fields = 'faults: {}, standIns: { os: "./api.mjs" }';
+  expect(await search(answers, test, fields, "", 1)).toEqual(says(2, "the real os"));
+});
+
 it("names a stand-in beside a violation, which it may have caused", async () => {
   const test = `${call} assert((await import("os")).hostname);`;
   const { status, text } = await search(answers, test, 'faults: {}, standIns: { os: "./api.mjs" }', "", 1);
-  expect([status, text]).toEqual([1, expect.stringMatching(/✘ Test[^✔?]* Not tried: the real os on test/)]);
+  expect([status, text]).toEqual([1, expect.stringMatching(/✘ Test.* Not tried: the real os/)]);
 });
 
 it.each([
@@ -384,10 +438,28 @@ it.each([
   ["pauses: 1, delays: 1", '""'],
   ["resets: 1", '["users", "orders"][sim.draw(2)]'],
   ["pauses: 1", 'Math.random().toString(36).replace(/\\d/g, "x")'],
-])("injects a fault into five runs in six with the budget %s and the path %s", async (budget, path) => {
+])("injects a fault into three runs in four with the budget %s and the path %s", async (budget, path) => {
   const test = `await sim.call("get", () => get(${path})); await sim.healed(); await sim.call("faults", () => Math.min(1, sim.faults().length));`;
-  const { text } = await search(answers, test, `faults: { ${budget} }`);
-  expect(text).toMatch(/faults: 1 ×10, 0 ×2 .* Faults hit [1-9]\d* of \d+ kinds? of step/);
+  const { text } = await search(answers, test, `faults: { ${budget} }`, "", 32);
+  expect(text).toMatch(/faults: 1 ×2[4-8], 0 ×\d .* Faults hit [1-9]\d* of \d+ kinds? of step/);
+});
+
+/** Returns the round in which a reset strikes, or 0. */
+const inRounds = (size: string): string => `let struckIn = 0;
+  for (let round = 1, rounds = ${size}; round <= rounds; round++) { ${call} struckIn ||= sim.faults().length && round; }`;
+
+it.each([
+  ["sim.draw", "1 + sim.draw(10)", 10],
+  ["Math.random", "1 + Math.random() * 10", 5],
+])("hits a late round of a test whose size is from %s", async (_source, size, round) => {
+  const test = `${inRounds(size)} assert(struckIn < ${round}, "a late fault");`;
+  expect(await search(answers, test, "faults: { resets: 1 }", "", 100)).toEqual(says(1, "a late fault"));
+});
+
+it("injects a fault into three runs in four of a test with a drawn size", async () => {
+  const test = `${inRounds("1 + sim.draw(10)")} await sim.call("struck", () => struckIn > 0);`;
+  const { text } = await search(answers, test, "faults: { resets: 1 }", "", 240);
+  expect(Number(/struck: .*?true ×(\d+)/.exec(text)![1])).toBeGreaterThanOrEqual(180);
 });
 
 it("hits a step that is one among hundreds, and shrinks to that one fault", async () => {

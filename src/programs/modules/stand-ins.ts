@@ -7,6 +7,6 @@ export const standInFor = (specifier: string, importer: string): string | undefi
   const standIn = command.standIns?.bySpecifier.get(specifier);
   if (standIn === undefined || standIn.path === importer) return undefined;
   machine.usedStandIns.add(standIn);
-  machine.leaveOut(`the real ${specifier} on ${machine.name}`);
+  machine.leaveOut(`the real ${standIn.label}`);
   return standIn.path;
 };

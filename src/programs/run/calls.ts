@@ -42,8 +42,8 @@ export interface CallSite {
   failed(error: unknown): void;
   /** Whether no fault has struck yet. */
   isUndisturbed(): boolean;
-  /** Whether the test has sent a signal to a program. */
-  hasSignalled(): boolean;
+  /** Whether the test's own stop or signal explains a failure of this call. */
+  isExcused(call: PendingCall): boolean;
   ended(call: PendingCall): void;
 }
 
@@ -67,6 +67,8 @@ export class Calls {
   readonly pending: Map<PendingCall, Promise<unknown> | undefined> = new Map();
   /** When a call last began or ended. */
   activeAtUs = 0;
+  /** When the latest call began. */
+  begunAtUs = 0;
   /** Whether `sim.healed` has resolved. */
   isHealed = false;
   /** How the calls have ended. */
@@ -117,6 +119,7 @@ export class Calls {
     const text = `${name}(${inputs.map(valueText)})`;
     const fullName = fullNameOf(name, inputs[0]);
     this.noteActivity();
+    this.begunAtUs = engine.nowUs();
     const call = {
       name,
       group: `call ${withoutIds(fullName)}`,
@@ -172,14 +175,15 @@ export class Calls {
     this.#observe(event, "returned", operation.number, structuredClone(value));
   }
 
-  #rejected({ group, isLate, text, origin }: PendingCall, error: unknown, number: number | undefined): void {
+  #rejected(call: PendingCall, error: unknown, number: number | undefined): void {
+    const { group, isLate, text, origin } = call;
     if (failsTest(error)) {
       this.#site.failed(error);
       throw error;
     }
     const why = errorText(error);
     this.#firstFailure ??= `${withPlace(text, origin)}: ${why}`;
-    if (this.#site.isUndisturbed() && !this.#site.hasSignalled())
+    if (this.#site.isUndisturbed() && !this.#site.isExcused(call))
       this.warnings = withWarning(this.warnings, {
         key: group,
         text: `${withPlace(text, origin)}, fails before any fault: ${why}. ${remedy}.`,

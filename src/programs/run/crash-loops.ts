@@ -11,6 +11,8 @@ interface Exits {
   /** The longest life of a process that exited with an error, and of any other. */
   failingUsMax: number;
   otherUsMax: number;
+  /** The life of the latest process that exited with an error. */
+  latestFailingUs: number;
   /** When the latest process ended, unless it exited with 0 or was stopped by the test. */
   failedAtUs: number | undefined;
   /** Describes its latest exit with an error before any fault. */
@@ -18,20 +20,26 @@ interface Exits {
 }
 
 /** A program that has stayed up for this long is taken to work. */
-const provenUs = 10_000_000;
+export const provenUs = 10_000_000;
 
 const noExits: Readonly<Exits> = {
   errors: 0,
   hasFinished: false,
   failingUsMax: 0,
   otherUsMax: 0,
+  latestFailingUs: 0,
   failedAtUs: undefined,
   failureText: undefined,
 };
 
-/** Whether a start has got clearly further than those that failed. */
-const hasWorked = (machine: Machine, { hasFinished, failingUsMax, otherUsMax }: Exits): boolean =>
-  hasFinished || Math.max(otherUsMax, machine.lifeUs) > 1.5 * failingUsMax + 10_000;
+/**
+ * Whether a start has got clearly further than those that failed. It may have failed too in the end, like a worker that
+ * meets a bad job, and then meets it at once after each restart.
+ */
+const hasWorked = (machine: Machine, { hasFinished, failingUsMax, otherUsMax, latestFailingUs }: Exits): boolean =>
+  hasFinished ||
+  Math.max(otherUsMax, machine.lifeUs) > 1.5 * failingUsMax + 10_000 ||
+  failingUsMax > 2 * latestFailingUs + 1_000_000;
 
 /** `when` is a clause such as "although all faults are over". */
 export const crashLoopText = ({ name, latestOutput }: Machine, when: string): string =>
@@ -55,6 +63,7 @@ export class CrashLoops {
       return;
     }
     exits.errors++;
+    exits.latestFailingUs = lifeUs;
     exits.failingUsMax = Math.max(exits.failingUsMax, lifeUs);
     if (!hasFaultStruck && host.mayThrow !== true) exits.failureText = failedStartText(machine);
   }

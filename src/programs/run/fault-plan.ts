@@ -65,6 +65,23 @@ export interface PlannedFault {
   readonly draw: PlanDraw;
 }
 
+/** Which faults can strike, and where. */
+export interface FaultSpace {
+  readonly budget: SystemFaults;
+  /** From runs without faults. */
+  readonly counted: Occasions;
+  victimsOf(kind: FaultKind): readonly NodeId[];
+}
+
+export interface RunPlan {
+  readonly faults: readonly PlannedFault[];
+  /**
+   * The test's first `sim.draw` is taken for its size, and reaches at least this share of its range. Otherwise a fault in a
+   * late round would mostly come after the end of the test.
+   */
+  readonly sizeShareMin: number;
+}
+
 /** Above those of the simulator's own kinds, whose decisions have the same names. */
 const firstKindNumber = 100;
 const kindShare = 0.6;
@@ -82,34 +99,40 @@ export const drawDuration = (
   return { durationMs: Math.ceil((scaleMs * (1 + draw.below(steps))) / steps), durationMsMax };
 };
 
+/** The hosts at which a fault of this kind can strike. A connection of a victim can be hit at either end. */
+const nodesFor = (kind: FaultKind, { counted, victimsOf }: FaultSpace): readonly NodeId[] => {
+  const isAtEnds = triggerOf(kind) === "segments";
+  const victims = victimsOf(kind);
+  return counted[triggerOf(kind)].flatMap((count, node) =>
+    victims.includes(node) || (isAtEnds && count > 0) ? node : [],
+  );
+};
+
+/** A fault at any occasion. */
+export const drawFault = (kind: FaultKind, draw: PlanDraw, space: FaultSpace): PlannedFault => {
+  const counts = space.counted[triggerOf(kind)];
+  const busiest = counts.indexOf(Math.max(...counts));
+  const node = draw.pick(nodesFor(kind, space));
+  const isIdle = counts[node] === 0;
+  const timedBy = isIdle && triggerOf(kind) !== "segments" && draw.chance(0.5) ? busiest : node;
+  const count = counts[isIdle ? busiest : node]! * draw.pick(stretches);
+  const occasion: Occasion = {
+    kind: "counted",
+    node: timedBy,
+    number: Math.floor((count * draw.below(steps)) / steps),
+  };
+  return { kind, node, occasion, ...drawDuration(draw, space.budget), draw };
+};
+
 /** Each run uses only some kinds of fault, because all at once can hide what one alone would show. */
-export const drawFaults = (
-  choices: Choices,
-  budget: SystemFaults,
-  counted: Occasions,
-  victimsOf: (kind: FaultKind) => readonly NodeId[],
-): readonly PlannedFault[] =>
+export const drawFaults = (choices: Choices, space: FaultSpace): readonly PlannedFault[] =>
   faultKinds.flatMap((kind, at) => {
-    const counts = counted[triggerOf(kind)];
-    const busiest = counts.indexOf(Math.max(...counts));
-    // A connection of a victim can be hit at either end.
-    const isAtEnds = triggerOf(kind) === "segments";
-    const victims = victimsOf(kind);
-    const nodes = counts.flatMap((count, node) => (victims.includes(node) || (isAtEnds && count > 0) ? node : []));
+    const count = space.budget[kind];
     const number = firstKindNumber + at;
-    if (!budget[kind] || nodes.length === 0 || !choices.chance("swarm", number, 0, kindShare)) return [];
-    return Array.from({ length: budget[kind] }).flatMap((_, which) => {
-      if (!choices.chance("fault", number, which, faultShare)) return [];
-      const draw = new PlanDraw(choices, kind, which);
-      const node = draw.pick(nodes);
-      const isIdle = counts[node] === 0;
-      const timedBy = isIdle && !isAtEnds && draw.chance(0.5) ? busiest : node;
-      const count = counts[isIdle ? busiest : node]! * draw.pick(stretches);
-      const occasion: Occasion = {
-        kind: "counted",
-        node: timedBy,
-        number: Math.floor((count * draw.below(steps)) / steps),
-      };
-      return { kind, node, occasion, ...drawDuration(draw, budget), draw };
-    });
+    if (!count || nodesFor(kind, space).length === 0 || !choices.chance("swarm", number, 0, kindShare)) return [];
+    return Array.from({ length: count }).flatMap((_, which) =>
+      choices.chance("fault", number, which, faultShare)
+        ? drawFault(kind, new PlanDraw(choices, kind, which), space)
+        : [],
+    );
   });

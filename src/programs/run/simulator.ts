@@ -7,11 +7,12 @@ import { running } from "../process/simulated-process.ts";
 import type { Exit, Simulator } from "../system.ts";
 import { type Calls, testNode } from "./calls.ts";
 import { type CrashLoops, crashLoopText } from "./crash-loops.ts";
+import type { RunPlan } from "./fault-plan.ts";
 import type { Faults } from "./faults.ts";
 import { type Machine, restartUs } from "./machine.ts";
 
 /** What the test needs of its run. */
-export interface TestSite {
+export interface TestSite extends Pick<RunPlan, "sizeShareMin"> {
   readonly engine: BoxEngine;
   readonly machines: readonly Machine[];
   readonly calls: Calls;
@@ -23,10 +24,12 @@ export interface TestSite {
   readonly recoveryUsMax: number;
   /** How many promises of `sim`, other than those of calls, are pending. */
   waits: number;
+  /** How often the test has called `sim.draw`. */
+  draws: number;
   leaveOut(what: string): void;
   /** The test makes a call, or looks at a host. */
   looked(): void;
-  /** The test sends a signal to a program, which may make calls fail. */
+  /** The test sends a signal to a program, or starts one that it has stopped. Calls may then fail for a while. */
   interfered(): void;
   /** Ends the run, because the test has used the simulator wrongly. */
   misused(error: Error): never;
@@ -94,6 +97,7 @@ const start = (site: TestSite, machine: Machine, changes: Parameters<Simulator["
   }
   if (Object.keys(changes ?? {}).length > 0) programOn(site, machine, "sim.start with args or env");
   if (machine.process !== null) site.misused(new Error(`${machine.name} is running already: call sim.stop first`));
+  if (machine.isHeldDown) site.interfered();
   machine.isHeldDown = false;
   machine.exit = null;
   machine.startAfter(0, changes);
@@ -162,13 +166,19 @@ const onDisk = <Result>({ misused }: TestSite, { files }: Machine, work: () => R
   }
 };
 
+const draw = (site: TestSite, below: number): number => {
+  if (!Number.isInteger(below) || below < 1 || below > 2 ** 32)
+    site.misused(new Error(`sim.draw takes a whole number from 1 to 2 ** 32, not ${below}`));
+  const least = site.draws === 0 ? Math.max(0, Math.ceil(site.sizeShareMin * below) - 1) : 0;
+  return least + site.engine.choices.below(drawDecision, 0, site.draws++, below - least);
+};
+
 export const simulatorOf = (site: TestSite): Simulator => {
-  const { engine, calls, faults, misused } = site;
+  const { calls, faults, misused } = site;
   const lookAt = (host: string): Machine => {
     site.looked();
     return machineOf(site, host);
   };
-  let draws = 0;
   let healing: Promise<void> | undefined;
   return {
     call(name: string, ...rest: readonly unknown[]) {
@@ -186,10 +196,7 @@ export const simulatorOf = (site: TestSite): Simulator => {
       healing ??= healed(site);
       return healing;
     },
-    draw: (below) =>
-      Number.isInteger(below) && below >= 1 && below <= 2 ** 32
-        ? engine.choices.below(drawDecision, 0, draws++, below)
-        : misused(new Error(`sim.draw takes a whole number from 1 to 2 ** 32, not ${below}`)),
+    draw: (below) => draw(site, below),
     faults: () => faults.list,
     start: (host, changes = {}) => start(site, machineOf(site, host), changes),
     stop(host, signal = "SIGTERM") {

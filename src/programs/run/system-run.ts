@@ -20,8 +20,8 @@ import { type SimulatedProcess, shutdownUsMax } from "../process/simulated-proce
 import { shortened } from "../shortened.ts";
 import type { Exit, System } from "../system.ts";
 import { Calls, testNode } from "./calls.ts";
-import { CrashLoops } from "./crash-loops.ts";
-import type { FaultKind, PlannedFault } from "./fault-plan.ts";
+import { CrashLoops, provenUs } from "./crash-loops.ts";
+import type { FaultKind, RunPlan } from "./fault-plan.ts";
 import { Faults } from "./faults.ts";
 import type { Host } from "./hosts.ts";
 import { Machine, type RunSite } from "./machine.ts";
@@ -39,7 +39,9 @@ export interface SystemPlan extends Pick<System, "faults" | "timeoutMs" | "linea
   /** Finds the test among the exports of the system's file, which each run evaluates anew. */
   testOf(exports: Namespace): System["test"];
   readonly steps?: KnownSteps;
-  /** Why a program didn't start in the runs without faults. No further run is worth its cost then. */
+  /** A probe is a run without faults before the search, which only serves to learn about the system. */
+  readonly isProbe?: boolean;
+  /** Why a program didn't start in the probes. No further run is worth its cost then. */
   readonly failureToStart?: string | undefined;
   /** What every verdict has to name as not tried. */
   readonly notTried?: readonly string[];
@@ -47,6 +49,8 @@ export interface SystemPlan extends Pick<System, "faults" | "timeoutMs" | "linea
 
 /** The name of the decisions that vary the network and the disks from run to run. Alternative 0 is the plainest. */
 export const settingDecision = "setting";
+/** The number of the setting that splits writes. */
+export const splitSetting = 1;
 
 /** A database server has a real disk, and real descriptors. */
 const ofSimulatedFiles: readonly (FaultKind | undefined)[] = ["fullDisks", "damagedDisks", "descriptorLimits"];
@@ -78,10 +82,13 @@ const headings = {
 /** One run of a system: its machines, its faults and its test. */
 export class SystemRun implements BoxRun {
   isOver = false;
+  /** Whether a probe has ended early, because a program kept failing to start. */
+  wasHopeless = false;
   /** What the test threw first, with its place. */
   testError: string | undefined;
   readonly faults: Faults;
   readonly #plan: SystemPlan;
+  readonly #sizeShareMin: number;
   readonly #timeoutMs: number;
   readonly #engine: BoxEngine;
   readonly #machines: readonly Machine[];
@@ -94,17 +101,20 @@ export class SystemRun implements BoxRun {
   readonly #traffic: Traffic;
   /** By node, through all starts of a database. */
   readonly #connectionCounts = new Map<NodeId, number>();
-  /** Whether the test has sent a signal to a program. */
-  #hasSignalled = false;
+  #testSite: TestSite | undefined;
+  /** When the test last sent a signal to a program, or started one that it had stopped. */
+  #interferedAtUs: number | undefined;
   #escape: string | undefined;
   #idle: string | undefined;
+  #violated: SystemProperty | undefined;
   /** Once the test has ended, only the programs can violate a property. */
   #hasTestEnded = false;
 
-  constructor(plan: SystemPlan, engine: BoxEngine, planned: readonly PlannedFault[]) {
+  constructor(plan: SystemPlan, engine: BoxEngine, { faults, sizeShareMin }: RunPlan) {
     assert(canDrain(), "a run of programs must not start inside a microtask");
     const { hosts, linearizable } = plan;
     this.#plan = plan;
+    this.#sizeShareMin = sizeShareMin;
     this.#timeoutMs = plan.timeoutMs ?? timeoutMsDefault;
     this.#engine = engine;
     const inits = hosts.flatMap(({ database }) => database?.initCaveats ?? []);
@@ -116,7 +126,7 @@ export class SystemRun implements BoxRun {
     );
     const site = this.#site();
     this.#machines = hosts.map((host, node) => new Machine(site, node, host));
-    this.faults = new Faults(engine, this.#machines, victimsOf(plan), planned, this.#timeoutMs, plan.steps?.recurring);
+    this.faults = new Faults(engine, this.#machines, victimsOf(plan), faults, this.#timeoutMs, plan.steps?.recurring);
     this.#calls = new Calls({
       engine,
       linearizable,
@@ -124,10 +134,10 @@ export class SystemRun implements BoxRun {
       leaveOut: site.leaveOut,
       failed: (error) => this.#threw(testNode, error),
       isUndisturbed: () => !this.faults.hasStruck,
-      hasSignalled: () => this.#hasSignalled,
+      isExcused: ({ atUs }) =>
+        this.#machines.some(({ isHeldDown }) => isHeldDown) ||
+        (this.#interferedAtUs !== undefined && atUs < this.#interferedAtUs + provenUs),
       ended: ({ atUs }) => {
-        // A call that has failed gets no reply.
-        this.#watch.awaitsReply = false;
         if (this.faults.lastEndUs >= atUs) this.#remarks.refute(headings.noOverlap);
       },
     });
@@ -142,16 +152,30 @@ export class SystemRun implements BoxRun {
     if (plan.failureToStart !== undefined) this.#undecided(plan.failureToStart);
   }
 
+  get hasDrawn(): boolean {
+    return (this.#testSite?.draws ?? 0) > 0;
+  }
+
   /**
-   * Why a program has failed at each of at least `startsMin` starts, although nothing has disturbed it. One that has
-   * accepted a connection has started, and one may wait for a host that the test has yet to start.
+   * Why a program has failed at each of at least `startsMin` starts, although the test has left it alone. One that has
+   * accepted a connection has started. Ask only in a run without faults.
    */
-  failureToStart(startsMin: number = this.faults.hasBegun ? failedStartsMax : 3 * failedStartsMax): string | undefined {
-    const isIncomplete = this.#machines.some(({ host, starts }) => host.manual === true && starts === 0);
-    if (this.faults.hasStruck || this.#hasSignalled || isIncomplete) return undefined;
+  failureToStart(startsMin: number): string | undefined {
+    // An exception is reported as such, with its stack.
+    if (this.#interferedAtUs !== undefined || this.#violated === "exceptions") return undefined;
     return this.#machines
       .filter(({ node }) => !this.#traffic.servers.has(node))
       .flatMap((machine) => this.#crashLoops.failureToStart(machine, startsMin) ?? [])[0];
+  }
+
+  /** Each start may cost seconds, so a probe doesn't wait for the test to give up. */
+  #endIfHopeless(): void {
+    // A program may wait for a host that the test has yet to start.
+    if (this.#machines.some(({ host, starts }) => host.manual === true && starts === 0)) return;
+    const failure = this.failureToStart(this.faults.hasBegun ? failedStartsMax : 3 * failedStartsMax);
+    if (failure === undefined) return;
+    this.wasHopeless = true;
+    this.#undecided(failure);
   }
 
   #site(): RunSite {
@@ -168,19 +192,15 @@ export class SystemRun implements BoxRun {
       engine: { ...engine, send },
       addresses: new Addresses(hosts.map(({ name }) => name)),
       windowBytes: setting(0, [4 << 20, 4 << 20, 256 << 10, 32 << 10]),
-      splitEvery: setting(1, [0, 0, 16, 3]),
+      splitEvery: setting(splitSetting, [0, 0, 16, 3]),
       conversations: [],
       stacks: [],
       wrote: (node, connection, bytes) => {
         if (node === testNode) this.#looked();
-        if (node === testNode) this.#watch.awaitsReply = true;
         this.faults.steps.wrote(node, connection, bytes);
         this.#traffic.wrote(connection, bytes, node === testNode && this.#calls.pending.size === 0);
       },
-      beforeData: (node, connection) => {
-        if (node === testNode) this.#watch.awaitsReply = false;
-        this.faults.beforeData(node, connection);
-      },
+      beforeData: (node, connection) => this.faults.beforeData(node, connection),
     };
     return {
       network,
@@ -206,7 +226,7 @@ export class SystemRun implements BoxRun {
       calls: this.#traffic.finish().reduce(withTally, this.#calls.tallies),
       remarks: this.#remarks.all,
       warnings: this.#calls.warnings,
-      steps: steps && { seen: swept(this.faults.stepsSeen), hit: swept(this.faults.stepsHit) },
+      steps: steps?.swept.size ? { seen: swept(this.faults.stepsSeen), hit: swept(this.faults.stepsHit) } : undefined,
     };
     const logs = this.#plan.hosts.flatMap(({ name, database }) =>
       database ? failureText(name, database, "may be the cause") : [],
@@ -282,14 +302,17 @@ export class SystemRun implements BoxRun {
         leaveOut: (what: string) => this.#notTried.add(what),
         looked: () => this.#looked(),
         interfered: () => {
-          this.#hasSignalled = true;
+          this.#interferedAtUs = engine.nowUs();
         },
         waits: 0,
+        draws: 0,
+        sizeShareMin: this.#sizeShareMin,
         machines: this.#machines,
         faults: this.faults,
         crashLoops: this.#crashLoops,
         exitWaiters: this.#exitWaiters,
       };
+      this.#testSite = site;
       const result: unknown = await this.#plan.testOf(exports)(simulatorOf(site));
       if (typeof result === "boolean" || typeof result === "string")
         this.#remarks.add(headings.returns, valueText(result));
@@ -314,7 +337,9 @@ export class SystemRun implements BoxRun {
       this.#notTried.add(`whether the host ${name} recovers, since it was still failing at the end of a run`);
     this.#hasTestEnded = true;
     const isInDoubt = this.#machines.some(({ host, process }) => host.mayThrow !== true && process?.mayBeShuttingDown);
-    if (!isInDoubt) return this.#pass();
+    // If nothing has worked, a program may still be on its way to a failed start.
+    const awaitsFailure = this.#plan.isProbe === true && this.#calls.idleText !== undefined;
+    if (!isInDoubt && !awaitsFailure) return this.#pass();
     this.faults.end();
     this.#machines[testNode]!.after(shutdownUsMax, () => this.#pass());
   }
@@ -355,8 +380,7 @@ export class SystemRun implements BoxRun {
     if (node !== testNode && exit.code !== null && !machine.isHeldDown && !this.isOver)
       this.#remarks.add(headings.exits, `${machine.name} (code ${exit.code})`);
     this.#crashLoops.exited(machine, exit, lifeUs, this.faults.hasStruck);
-    const failure = this.failureToStart();
-    if (failure !== undefined) this.#undecided(failure);
+    if (this.#plan.isProbe === true) this.#endIfHopeless();
     for (const done of this.#exitWaiters.get(node) ?? []) done(exit);
     this.#exitWaiters.delete(node);
   }
@@ -369,6 +393,7 @@ export class SystemRun implements BoxRun {
   ): void {
     if (this.isOver || (node === testNode && this.#hasTestEnded)) return;
     this.isOver = true;
+    this.#violated = property;
     this.#idle = "a run ends at its first violation";
     const details: StoryFacts = { stack };
     const event = this.#engine.record("note", node, clause, details);

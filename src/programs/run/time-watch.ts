@@ -18,12 +18,10 @@ export interface WatchSite {
   stuck(clause: string, marked: readonly EventId[]): void;
 }
 
-/** A sleep excuses a test for this long. Otherwise a library's timers could keep a stuck test going forever. */
-const sleepsUsMax = 2 * 3_600_000_000;
+/** Sleeps excuse a test for this long after a call. Otherwise a library's timers could keep a stuck test going forever. */
+const sleepHoursMax = 2;
 
 export class TimeWatch {
-  /** Whether the test has sent data, and has got none since. */
-  awaitsReply = false;
   readonly #site: WatchSite;
   #lookedAtUs = 0;
 
@@ -41,30 +39,31 @@ export class TimeWatch {
     test.loop.holds++;
     test.loop.timeouts = new Map();
     this.#site.calls.noteActivity();
-    this.#check(test, this.#site.engine.nowUs() + sleepsUsMax);
+    this.#check(test);
   }
 
-  #check(test: SimulatedProcess, sleepsUntilUs: number): void {
+  #check(test: SimulatedProcess): void {
     const { engine, machine, calls, faults, timeoutMs, stuck } = this.#site;
-    const checkAgain = (): void => this.#check(test, sleepsUntilUs);
     const [oldest] = calls.pending.keys();
     const nowUs = engine.nowUs();
     const leftUs = Math.max(oldest?.atUs ?? calls.activeAtUs, faults.lastEndUs) + timeoutMs * 1_000 - nowUs;
-    if (leftUs > 0) return void machine.after(Math.ceil(leftUs), checkAgain);
+    if (leftUs > 0) return void machine.after(Math.ceil(leftUs), () => this.#check(test));
     const within = `within ${timeoutMs / 1_000} s (timeoutMs)`;
     if (oldest !== undefined)
       return stuck(withPlace(`${oldest.text} does not end ${within}`, oldest.origin), [oldest.event]);
-    const wakesAtUs = nowUs < sleepsUntilUs ? this.#endOfSleepUs(test) : undefined;
+    const wakesAtUs = this.#endOfSleepUs(test);
     if (wakesAtUs === undefined) return stuck(`the test neither ends nor makes a call ${within}`, []);
+    if (nowUs - calls.begunAtUs > sleepHoursMax * 3_600_000_000)
+      return stuck(`the test neither ends nor makes a call within ${sleepHoursMax} hours, and only sets timers`, []);
     calls.noteActivity(Math.max(0, wakesAtUs - nowUs));
-    checkAgain();
+    this.#check(test);
   }
 
-  /** When the test wakes up, if it only sleeps: it awaits no reply, and it doesn't poll. */
+  /** When the test wakes up, if it only sleeps and doesn't poll. */
   #endOfSleepUs({ loop }: SimulatedProcess): number | undefined {
     const endsUs = [...loop.timeouts!].flatMap(([{ hasRef }, dueUs]) => (hasRef ? dueUs : []));
     const endUs = endsUs.reduce((one, other) => Math.min(one, other), Number.POSITIVE_INFINITY);
     const isQuiet = endUs - this.#lookedAtUs > (this.#site.timeoutMs * 1_000) / 2;
-    return endsUs.length > 0 && isQuiet && !this.awaitsReply ? endUs : undefined;
+    return endsUs.length > 0 && isQuiet ? endUs : undefined;
   }
 }

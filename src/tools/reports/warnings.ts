@@ -1,6 +1,6 @@
 // A warning is a doubt about a "holds". It changes no verdict, unless the user asks for strictness.
 import { counted } from "../../model/text/numbers.ts";
-import { undecided } from "../checkers/properties/verdict.ts";
+import type { Verdict } from "../checkers/index.ts";
 import { outcomeOf } from "./outcome.ts";
 import type { RunReport } from "./reports.ts";
 
@@ -12,15 +12,16 @@ const timeWarnings = ({ isOfPrograms, isTimeUp, runs }: RunReport): readonly str
     ? [`The time limit ended the search after only ${counted(runs, "run")}. Use --runs 200 without --seconds.`]
     : [];
 
-/** The warnings of a report, as sentences. There are none unless every property holds. */
+/** The warnings of a report, as sentences. There are none unless every property has held in the search. */
 export const warningsOf = (report: RunReport): readonly string[] =>
-  outcomeOf(report) === "holds"
+  outcomeOf(report) === "holds" || report.failsOnWarnings === true
     ? [...(report.summary?.warnings ?? []).map(({ text }) => text), ...timeWarnings(report)]
     : [];
 
 /** The same, as they are printed. */
 export const warningLinesOf = (report: RunReport): readonly string[] =>
-  warningsOf(report).map((text) => `Warning: ${text}`);
+  // A strict report has them in its verdicts.
+  report.failsOnWarnings === true ? [] : warningsOf(report).map((text) => `Warning: ${text}`);
 
 /** Makes every verdict undecided if there is a warning. */
 export const strictly = (report: RunReport): RunReport => {
@@ -28,5 +29,6 @@ export const strictly = (report: RunReport): RunReport => {
   if (clause === "") return report;
   // This strength keeps other shards from overruling the verdict.
   const strength = { by: "budget", runs: report.runs } as const;
-  return { ...report, verdicts: report.verdicts.map((verdict) => ({ ...undecided(verdict, clause), strength })) };
+  const verdicts = report.verdicts.map((verdict): Verdict => ({ ...verdict, verdict: "unknown", clause, strength }));
+  return { ...report, verdicts, failsOnWarnings: true };
 };

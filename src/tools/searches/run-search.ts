@@ -8,7 +8,7 @@ import { bugReportOf } from "../reports/known-bug.ts";
 import { type RandomSearchOptions, randomSearch } from "../reports/random-search.ts";
 import type { RunReport } from "../reports/reports.ts";
 import { tellExample, tellStory } from "../reports/story.ts";
-import { strategyOf } from "../simulator/campaign/run-sources.ts";
+import { sourceAt, strategyOf } from "../simulator/campaign/run-sources.ts";
 import { blackBoxesOf } from "../simulator/engine/black-box.ts";
 import {
   type CampaignOptions,
@@ -95,7 +95,7 @@ const exampleRunsMax = 600;
 const drawExample = (prepared: Prepared, { drawing, seed }: RunTask, clock: SearchClock): string | undefined => {
   if (blackBoxesOf(prepared.setup) !== undefined)
     return drawStory(
-      runOnce(prepared, { kind: "seed", seed, edits: [] }, { trace: true }).trace!,
+      runOnce(prepared, sourceAt(seed, 0, "sweep"), { trace: true }).trace!,
       [],
       drawing,
       rowsShownOfOne,

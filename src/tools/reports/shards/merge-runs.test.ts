@@ -26,6 +26,11 @@ it.each([
   expect(mergeVerdicts(verdicts.toReversed(), 100)).toMatchObject(expected);
 });
 
+it("lists what any shard has not tried", () => {
+  const verdicts = ["a; b", undefined, "a; c"].map((notTried) => ({ ...holds, ...(notTried && { notTried }) }));
+  expect(mergeVerdicts(verdicts, 150).notTried).toBe("a; b; c");
+});
+
 it("adds up the runs, cases, faults and seconds of shards, and joins their fault windows", () => {
   const shard = (seed: number, runs: number, more: Partial<RunReport>) =>
     ({ seed, runs, seconds: runs / 10, hash: "1", verdicts: [holds], violations: [], ...more }) as RunReport;

@@ -30,7 +30,10 @@ const lengthOf = ({ strength }: Verdict): number => strength.events ?? Number.MA
 export const mergeVerdicts = (verdicts: readonly Verdict[], runs: number): Verdict => {
   const first = verdicts.toSorted((one, other) => rankOf(one) - rankOf(other) || lengthOf(one) - lengthOf(other))[0]!;
   const strength = first.strength.runs === undefined ? first.strength : { ...first.strength, runs };
-  return { ...first, strength, exercised: sum(verdicts.map(({ exercised }) => exercised)) };
+  const alike = first.verdict === "violated" ? [first] : verdicts.filter(({ verdict }) => verdict === first.verdict);
+  const notTried = [...new Set(alike.flatMap((one) => one.notTried?.split("; ") ?? []))].join("; ");
+  const exercised = sum(verdicts.map((one) => one.exercised));
+  return { ...first, strength, exercised, ...(notTried !== "" && { notTried }) };
 };
 
 const mergeWindows = (windows: readonly NonNullable<RunReport["windowMs"]>[]): RunReport["windowMs"] =>
@@ -63,6 +66,7 @@ export const mergeRuns = (reports: readonly RunReport[]): RunReport => {
     ...(reports.some(({ wasShrinkingCut }) => wasShrinkingCut) && { wasShrinkingCut: true }),
     ...(reports.some(({ wereShrinkStepsSpent }) => wereShrinkStepsSpent) && { wereShrinkStepsSpent: true }),
     ...(reports.some(({ isTimeUp }) => isTimeUp) && { isTimeUp: true }),
+    ...(reports.some(({ failsOnWarnings }) => failsOnWarnings) && { failsOnWarnings: true }),
     struck: [...struck],
     occurrences: reports[0]!.occurrences && sumOf(reports.map(({ occurrences }) => occurrences)),
     summary: reports[0]!.summary && joinSummaries(reports.map(({ summary }) => summary)),

@@ -42,6 +42,7 @@ export interface BoxSummary {
 }
 
 const warningsMax = 4;
+const furtherWarnings: Warning = { key: "", text: "Further calls fail before any fault." };
 const namesMax = 8;
 /** Each kind has its own limit, so that many values can't crowd out a rare error. */
 const outcomesMax = { status: 8, value: 3, error: 16 } as const;
@@ -78,8 +79,10 @@ export const withTally = (calls: readonly CallTally[], { name, outcomes }: CallT
   return hasRoom ? [...calls, { name, outcomes }] : withTally(calls, { name: otherCalls, outcomes });
 };
 
-export const withWarning = (warnings: readonly Warning[], added: Warning): readonly Warning[] =>
-  warnings.length >= warningsMax || warnings.some(({ key }) => key === added.key) ? warnings : [...warnings, added];
+export const withWarning = (warnings: readonly Warning[], added: Warning): readonly Warning[] => {
+  if (warnings.length > warningsMax || warnings.some(({ key }) => key === added.key)) return warnings;
+  return [...warnings, warnings.length < warningsMax ? added : furtherWarnings];
+};
 
 const joinSteps = (all: readonly StepCoverage[]): StepCoverage | undefined =>
   all[0] && {

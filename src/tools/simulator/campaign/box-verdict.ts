@@ -17,7 +17,7 @@ const joinCaveats = (one: BoxCaveats | undefined, other: BoxCaveats): BoxCaveats
     .fill("and more", notTriedMax),
 });
 
-const notTriedMax = 12;
+const notTriedMax = 40;
 
 /** A result without its violations, if a second run with the same choices differs. */
 const ifRepeatable = (result: InternalRunResult, again: RunResult, seed: number): InternalRunResult => {
@@ -37,8 +37,8 @@ export const admitRun: BlackBoxes["admit"] = (totals, result, again, seed) => {
 };
 
 /**
- * Weakens a verdict by what the runs have left out. A violation stands. But it names what was replaced or missing, which
- * may be its cause. That is all but `untriedFaults`.
+ * Weakens a verdict by what the runs have left out. A violation stands. Like an undecided verdict, it names what was
+ * replaced or missing, which may be its cause. That is all but `untriedFaults`.
  */
 export const withBoxCaveats = (
   verdict: Verdict,
@@ -46,16 +46,16 @@ export const withBoxCaveats = (
   untriedFaults: readonly string[] = [],
 ): Verdict => {
   if (caveats === undefined) return verdict;
-  if (verdict.verdict === "violated") {
-    const replaced = caveats.notTried.filter((what) => !untriedFaults.includes(what));
-    return replaced.length === 0 ? verdict : { ...verdict, notTried: replaced.join("; ") };
-  }
+  const replaced = caveats.notTried.filter((what) => !untriedFaults.includes(what));
+  const suspects = replaced.length > 0 && { notTried: replaced.join("; ") };
+  if (verdict.verdict === "violated") return { ...verdict, ...suspects };
   const { broken = {}, succeeded = {} } = caveats;
   const [name] = Object.keys(broken)
     .filter((one) => succeeded[one] !== true)
     .sort();
   const why = caveats.escape ?? (verdict.exercised === 0 ? caveats.idle : undefined) ?? (name && broken[name]);
-  if (why !== undefined) return undecided(verdict, why);
+  if (why !== undefined) return { ...undecided(verdict, why), ...suspects };
+  if (verdict.verdict !== "holds") return { ...verdict, ...suspects };
   const notTried = [verdict.notTried ?? [], caveats.notTried].flat().join("; ");
-  return verdict.verdict === "holds" && notTried !== "" ? { ...verdict, notTried } : verdict;
+  return notTried === "" ? verdict : { ...verdict, notTried };
 };
