@@ -11,7 +11,7 @@ it.each([
   [{ faults: { crashes: -1 } }, /crashes of faults must be a whole number/],
   [{ hosts: { shop: { run: "a.ts", env: { PORT: 80 } } } }, /env of the host shop must be an object whose values are/],
   [{ hosts: { shop: { run: "a.ts", disk: "data" } } }, /absolute path/],
-  [{ hosts: { shop: { run: "a.ts", env: { TZ: "UTC" } } } }, /without TZ/],
+  [{ hosts: { shop: { run: "a.ts", env: { TZ: "Pacific/Chatham" } } } }, /without a TZ/],
   [{ hosts: { shop: "a.ts" } }, /the host shop must be an object/],
   [{ hosts: { store: { cluster: 3, env: {} } } }, /no field "env"/],
   [{ hosts: { Shop: { run: "a.ts" } } }, /lower case/],

@@ -1,4 +1,5 @@
 // A system's file may not have been type-checked, so every field is checked here.
+
 import {
   aBoolean,
   aFunction,
@@ -16,6 +17,7 @@ import { UsageError } from "../tools/simulator/index.ts";
 import { fixedPostgresSettings } from "./databases/postgres.ts";
 import { fixedRedisSettings } from "./databases/redis.ts";
 import type { ClusterHosts, PostgresOptions, ProgramHost, RedisOptions, System, SystemFaults } from "./system.ts";
+import { isZoneInForce } from "./time-zone.ts";
 
 type Fields<Shape> = { readonly [Name in keyof Required<Shape>]: Expected };
 
@@ -32,8 +34,10 @@ const budget = optional(wholeNumber(0, 100));
 const changeFields: Fields<Pick<ProgramHost, "args" | "env">> = {
   args: optional(texts),
   env: optional({
-    words: "an object whose values are strings, without TZ (all hosts have the time zone of the quorate command)",
-    accepts: (value) => isObject(value) && areTexts(Object.values(value)) && !("TZ" in value),
+    words:
+      "an object whose values are strings, without a TZ of its own (all hosts have the time zone of the quorate command, so set TZ there)",
+    accepts: (value) =>
+      isObject(value) && areTexts(Object.values(value)) && (!("TZ" in value) || isZoneInForce(String(value["TZ"]))),
   }),
 };
 

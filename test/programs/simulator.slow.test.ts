@@ -65,12 +65,12 @@ it("keeps the last million characters of a program's output", async () => {
   expect(await search(program, "hosts: { api: { run } }, faults: {}", test)).toEqual(holds);
 });
 
-it("lets a reading of the clock take a microsecond, and a program block for 50 ms but no longer", async () => {
+it("lets a reading of the clock take a microsecond, and a program block for 100 ms but no longer", async () => {
   const blocking = (ms: number): string => `const before = process.hrtime.bigint();
     assert.equal(process.hrtime.bigint() - before, 1_000n);
     Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ${ms});`;
-  expect(await search("", "hosts: {}, faults: {}", blocking(49.9))).toEqual(holds);
-  expect((await search("", "hosts: {}, faults: {}", blocking(50.1))).status).toBe(2);
+  expect(await search("", "hosts: {}, faults: {}", blocking(99.9))).toEqual(holds);
+  expect((await search("", "hosts: {}, faults: {}", blocking(100.1))).status).toBe(2);
 });
 
 it("signals, stops and starts a program, and keeps the changes of a start", async () => {

@@ -159,21 +159,58 @@ const withAddon: Files = {
 it.each([
   ["images", 'import "images";'],
   ["images", 'import "site/index.mjs";'],
-  ["tracer", 'import { init } from "tracer"; setTimeout(init);'],
+  ["hooker", 'import { init } from "tracer"; setTimeout(init);'],
   ["compiler", 'import "compiler"; import "./fake.cjs";'],
-])("refuses a part of a package with the line that replaces %s: %s", async (name, program) => {
+  ["child_process", 'import { fork } from "child_process"; fork("job.js");'],
+])("refuses with the line that replaces %s: %s", async (name, program) => {
   const { status, text } = await search(
     { ...withAddon, "main.mjs": program, "system.mjs": systemWith({ run: "main.mjs" }) },
     1,
   );
-  expect(text).toContain(`add standIns: { "${name}": "./fake-${name}.cjs" } to the host`);
+  expect(text).toContain(`add this to the host: standIns: { "${name}": "./fake-${name}.cjs" }`);
   expect(status).toBe(2);
 });
 
-it("a refusal also names the dependency that makes the call", async () => {
+it("a refusal also names the package that the application imports, and the built-in module", async () => {
   const main = 'import { init } from "tracer"; init();';
   const { text } = await search({ ...withAddon, "main.mjs": main, "system.mjs": systemWith({ run: "main.mjs" }) }, 1);
-  expect(text).toContain("Or replace only hooker");
+  expect(text).toContain("Or replace tracer, or node:module");
+});
+
+it.each([
+  ['standIns: { "images":', 'require("core");'],
+  ['standIns: { "dgram":', 'require("dgram").createSocket("udp4");'],
+])("advises %s if the application is an installed package", async (line, program) => {
+  const files = {
+    "node_modules/cms/index.js": program,
+    "node_modules/cms/version.js": "",
+    "node_modules/core/index.js": 'require("cms/version.js"); require("images");',
+    "system.mjs": systemWith({ run: "node_modules/cms/index.js" }),
+  };
+  const { text } = await search({ ...withAddon, ...files }, 1);
+  expect(text).toContain(line);
+  expect(text).not.toContain("cms/version");
+});
+
+it("a host may set the time zone that is in force, ask for the terminal's size, and read the clock often", async () => {
+  const program = `for (let count = 0; count < 90_000; count++) Date.now();
+    try { require("child_process").execFileSync("tput", ["cols"]); } catch ({ code }) { console.log(code); }`;
+  const host = { run: "main.cjs", env: { TZ: Intl.DateTimeFormat().resolvedOptions().timeZone } };
+  const system = systemWith(host, 'assert.equal(sim.output("api"), "ENOENT\\n");');
+  const { status, text } = await search({ "main.cjs": program, "system.mjs": system }, 1);
+  expect(status, text).toBe(0);
+});
+
+it("a new context has the simulated clock and randomness", async () => {
+  const program = `const vm = require("vm");
+    const code = "[Date.now(), +new Date(), Math.random(), new Intl.DateTimeFormat('en', { year: 'numeric' }).format()]";
+    const contexts = [{}, Object.create(null), vm.constants?.DONT_CONTEXTIFY].map((one) => vm.createContext(one));
+    const results = [vm.runInNewContext(code), new vm.Script(code).runInNewContext({}), ...contexts.map((one) => vm.runInContext(code, one))];
+    console.log(results.join(), results.every(([now, date]) => Date.now() - now < 2 && Date.now() - date < 2 && now <= Date.now()));`;
+  const system = systemWith({ run: "main.cjs" }, 'assert.match(sim.output("api"), /true\\n$/);');
+  // The first run is repeated, and would differ with the real randomness.
+  const { status, text } = await search({ "main.cjs": program, "system.mjs": system }, 1);
+  expect(status, text).toBe(0);
 });
 
 it("a host follows NODE_PATH after its packages and before tsconfig's baseUrl, and answers lodash's probe", async () => {
@@ -192,7 +229,7 @@ it("a host follows NODE_PATH after its packages and before tsconfig's baseUrl, a
 it("refuses a top-level import that needs a stand-in, and advises import() in the test", async () => {
   const system = `import "images"; ${systemWith({ run: "fake.cjs" }, "", { images: "./fake.cjs" })}`;
   const { status, text } = await search({ ...withAddon, "system.mjs": system }, 1);
-  expect(text).toMatch(/"images": .* to the system\. .* await import\(\.\.\.\) inside the test/);
+  expect(text).toMatch(/to the system:\sstandIns: { "images": .*\s.* await import\(\.\.\.\) inside the test/);
   expect(status).toBe(64);
 });
 

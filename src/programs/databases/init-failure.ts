@@ -36,5 +36,5 @@ export const initFailureText = (file: string, failure: InitFailure, serverLog: s
   [
     `its init ${file} ${causeText(failure)}.`,
     lastLinesText(failure.output),
-    `The server's log ends with:\n${quotedLines(serverLog)}`,
+    ...(failure.kind === "refused" ? [] : [`The server's log ends with:\n${quotedLines(serverLog)}`]),
   ].join("\n");

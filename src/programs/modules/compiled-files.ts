@@ -11,9 +11,10 @@ import { announceCode } from "../../tools/user-files/late-code.ts";
 import { isUsersFile } from "../../tools/user-files/library-imports.ts";
 import { callLoader } from "../../tools/user-files/loader-calls.ts";
 import { isInPackage } from "../../tools/user-files/module-path.ts";
-import { type NodeFunction, refusing } from "../node/patch.ts";
+import type { NodeFunction } from "../node/patch.ts";
 import { compileCached } from "./cached-compiler.ts";
 import { wantsDecoratorMetadata } from "./decorator-metadata.ts";
+import { importHookOf } from "./evaluated-imports.ts";
 import { remembered } from "./remembered.ts";
 import { scriptNameOf } from "./stack-traces.ts";
 
@@ -52,14 +53,9 @@ const strictDirective = /^(?:\s|\/\/.*\n|\/\*(?:[^*]|\*(?!\/))*\*\/)*["']use str
 const debuggerComments = (path: string, { map, debuggerMap = map }: ProgramFile): string =>
   debuggerMap === undefined ? "" : `\n//# sourceURL=${pathToFileURL(path)}${inlineMapComment(debuggerMap)}`;
 
-/** The compiler has replaced every `import()` that it could see. */
-const importModuleDynamically = refusing(
-  "import() in eval or new Function",
-  "write the import() as plain code. If a package loads your files by a pattern, import them and pass it their exports",
-);
-
 const functionOf = (path: string, file: ProgramFile): CompiledFile => {
   const filename = scriptNameOf(path, file.map);
+  const importModuleDynamically = importHookOf(path);
   const code = file.code + debuggerComments(path, file);
   if (file.kind === "commonjs") {
     const body = compileFunction(code, commonJsNames, { filename, importModuleDynamically }) as NodeFunction;

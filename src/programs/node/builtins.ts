@@ -3,19 +3,21 @@ import { outside, perProcess } from "../process/simulated-process.ts";
 import { builtin } from "./node-internals.ts";
 import { functionsOf, itself, type NodeFunction, patch, refusing } from "./patch.ts";
 import { performanceClasses, performanceFunctions } from "./performance.ts";
-import { isSimulated, refusalsFor, Script, TLSSocket } from "./refusals.ts";
+import { execFileSync, isSimulated, refusalsFor, TLSSocket } from "./refusals.ts";
 import { watchShared } from "./shared-objects.ts";
+import { vmReplacements } from "./vm.ts";
 
 const idleEmitter = { on: itself, once: itself, off: itself, removeListener: itself };
 
 const replacements: { readonly [module: string]: object } = {
   perf_hooks: { ...performanceClasses, ...performanceFunctions },
+  child_process: { execFileSync },
   // `fork` is refused, so no event ever comes.
   cluster: { isPrimary: true, isMaster: true, isWorker: false, ...idleEmitter },
   inspector: { url: () => undefined },
   "inspector/promises": { url: () => undefined },
   tls: { TLSSocket },
-  vm: { Script, createScript: (code: string, options?: string) => new Script(code, options) },
+  vm: vmReplacements,
   worker_threads: {
     isMainThread: true,
     threadId: 0,

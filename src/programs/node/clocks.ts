@@ -6,7 +6,7 @@ import { patch, patchAll, patchProperty, refuse, refusing } from "./patch.ts";
 const readingUs = 1;
 
 /** Only a process's own clock advances while it blocks, so other hosts see its effects too early by up to this time. */
-const blockedMsMax = 50;
+const blockedMsMax = 100;
 
 const block = (us: number, how: string): number => {
   const { loop } = running();

@@ -72,7 +72,7 @@ export const refuserHere = (what: string): Refuser => {
       const place = placeOf(error);
       const where = place === "" ? "" : ` at ${place}`;
       const why = `${machine.name} uses ${what}${where}, which is not simulated${remedy ? `: ${remedy}` : ""}`;
-      machine.escape(withAdvice(why, file));
+      machine.escape(withAdvice(why, file, /^(\w+)\./.exec(what)?.[1]));
     },
   };
 };

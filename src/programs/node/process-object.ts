@@ -1,4 +1,5 @@
 // The `process` and the `console` of a program.
+
 import type { Buffer } from "node:buffer";
 import { Console } from "node:console";
 import { constants } from "node:os";
@@ -9,6 +10,7 @@ import { types } from "node:util";
 import { fail } from "../disk/inode.ts";
 import { sourceMaps } from "../modules/stack-traces.ts";
 import { perProcess, running, type SimulatedProcess } from "../process/simulated-process.ts";
+import { isZoneInForce } from "../time-zone.ts";
 import { systemCall } from "./fs/descriptors.ts";
 import { memoryBytes, usedMemoryBytes } from "./os.ts";
 import { errnoOf, functionsOf, itself, patchAll, patchProperty, refuse, refusing, wrongType } from "./patch.ts";
@@ -154,21 +156,10 @@ const newReport = (): object => ({
   writeReport: refusing("process.report.writeReport"),
 });
 
-const zoneOf = (timeZone?: string): string => new Intl.DateTimeFormat("en", { timeZone }).resolvedOptions().timeZone;
-
-const isZoneInForce = (zone: string): boolean => {
-  try {
-    return zone === real.env["TZ"] || zoneOf(zone) === zoneOf();
-  } catch {
-    // `Intl` doesn't know the zone.
-    return false;
-  }
-};
-
 /** As in Node, every value becomes a string. */
 const setVariable = (env: object, name: string | symbol, value: unknown): boolean => {
   const text = `${value}`;
-  if (name === "TZ" && !isZoneInForce(text))
+  if (name === "TZ" && text !== real.env["TZ"] && !isZoneInForce(text))
     refuse("a change of process.env.TZ", `start quorate with TZ=${text}, which then applies to all hosts`);
   return Reflect.set(env, name, text);
 };

@@ -1,7 +1,6 @@
 // What programs can't use, and what they should do instead.
 import { PassThrough } from "node:stream";
-import { Script as RealScript } from "node:vm";
-import { type NodeFunction, patchAll, refuse, refusing } from "./patch.ts";
+import { errnoOf, type NodeFunction, patchAll, refuse, refusing } from "./patch.ts";
 import { noTls } from "./tls.ts";
 
 /** The modules that are pure, or whose functions are replaced. The functions of any other module are refused. */
@@ -11,7 +10,6 @@ const simulated =
 export const isSimulated = (module: string): boolean => simulated.test(module);
 
 const ownHost = "make it a host of its own";
-const realClock = "another context would have the real clock";
 const remedies: { readonly [module: string]: string } = {
   child_process: ownHost,
   cluster: ownHost,
@@ -20,7 +18,6 @@ const remedies: { readonly [module: string]: string } = {
   http2: "Node's HTTP/2 is left out; use HTTP/1.1",
   tls: noTls,
   async_hooks: "use AsyncLocalStorage",
-  vm: realClock,
 };
 
 /** The refused exports of modules that are otherwise simulated. */
@@ -34,7 +31,7 @@ const exceptions: { readonly [module: string]: RegExp } = {
   tty: /Stream$/,
   util: /^(?:debounce|throttle|setTraceSigInt)$/,
   v8: /^GCProfiler$/,
-  vm: /^(?:createContext|runInNewContext|measureMemory|\w*Module)$/,
+  vm: /^(?:measureMemory|\w*Module)$/,
   zlib: /^zip|Zip/,
 };
 
@@ -67,12 +64,15 @@ export function TLSSocket(stream: unknown): object {
   return Object.create(refusingObject("tls.TLSSocket"), { _handle: { value: _handle } });
 }
 
-/** The `vm.Script` of programs. The real class stays as it is, because Node itself creates a context with it. */
-export class Script extends RealScript {
-  override runInNewContext(): never {
-    return refuse("script.runInNewContext", realClock);
-  }
-}
+/** Packages run these programs only to learn the size of the terminal. A host has none of them, like most containers. */
+const terminalQueries: readonly unknown[] = ["tput", "resize", "stty"];
+
+/** The `child_process.execFileSync` of programs. */
+export const execFileSync = (file: unknown): never => {
+  if (!terminalQueries.includes(file)) return refuse("child_process.execFileSync", ownHost);
+  const fields = { errno: errnoOf("ENOENT"), code: "ENOENT", syscall: `spawnSync ${file}`, path: file };
+  throw Object.assign(new Error(`spawnSync ${file} ENOENT`), fields);
+};
 
 /** Node would draw the URL from the real random generator. */
 export const refuseObjectUrls = (): void => patchAll(URL, { createObjectURL: refusing("URL.createObjectURL") });
