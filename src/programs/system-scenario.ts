@@ -86,7 +86,9 @@ const probesOf = (
   for (const seed of countedSeeds) {
     const { run } = runCalmly(plan, seed);
     runs.push(run);
-    if (run.wasHopeless) return { runs, failureToStart: run.failureToStart(1) };
+    // A run that is undecided before its first call teaches nothing, and a large application takes seconds to load.
+    const isLost = run.caveats.escape !== undefined && !run.faults.hasBegun;
+    if (isLost || run.hopeless !== undefined) return { runs, failureToStart: run.hopeless };
   }
   const failures = runs.map((run) => run.failureToStart(1));
   return { runs, failureToStart: failures.includes(undefined) ? undefined : failures[0] };

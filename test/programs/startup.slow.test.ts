@@ -161,6 +161,7 @@ it.each([
   ["images", 'import "site/index.mjs";'],
   ["hooker", 'import { init } from "tracer"; setTimeout(init);'],
   ["compiler", 'import "compiler"; import "./fake.cjs";'],
+  ["images", 'await import("images").catch(() => process.exit(1));'],
   ["child_process", 'import { fork } from "child_process"; fork("job.js");'],
 ])("refuses with the line that replaces %s: %s", async (name, program) => {
   const { status, text } = await search(

@@ -82,8 +82,8 @@ const headings = {
 /** One run of a system: its machines, its faults and its test. */
 export class SystemRun implements BoxRun {
   isOver = false;
-  /** Whether a probe has ended early, because a program kept failing to start. */
-  wasHopeless = false;
+  /** Why a probe has ended early: a program kept failing to start. */
+  hopeless: string | undefined;
   /** What the test threw first, with its place. */
   testError: string | undefined;
   readonly faults: Faults;
@@ -161,8 +161,9 @@ export class SystemRun implements BoxRun {
    * accepted a connection has started. Ask only in a run without faults.
    */
   failureToStart(startsMin: number): string | undefined {
-    // An exception is reported as such, with its stack.
-    if (this.#interferedAtUs !== undefined || this.#violated === "exceptions") return undefined;
+    // A refusal is reported as such, and so is an exception, with its stack.
+    const isExplained = this.#escape !== undefined || this.#violated === "exceptions";
+    if (isExplained || this.#interferedAtUs !== undefined) return undefined;
     return this.#machines
       .filter(({ node }) => !this.#traffic.servers.has(node))
       .flatMap((machine) => this.#crashLoops.failureToStart(machine, startsMin) ?? [])[0];
@@ -174,7 +175,7 @@ export class SystemRun implements BoxRun {
     if (this.#machines.some(({ host, starts }) => host.manual === true && starts === 0)) return;
     const failure = this.failureToStart(this.faults.hasBegun ? failedStartsMax : 3 * failedStartsMax);
     if (failure === undefined) return;
-    this.wasHopeless = true;
+    this.hopeless = failure;
     this.#undecided(failure);
   }
 
