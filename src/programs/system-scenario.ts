@@ -6,7 +6,7 @@ import { type BlackBoxes, blackBoxes, sweepDecision } from "../tools/simulator/e
 import { hostBoxes, type StartBoxes } from "../tools/simulator/engine/box-host.ts";
 import type { InternalRunResult } from "../tools/simulator/engine/run-input.ts";
 import { type AnyScenario, prepare, runOnce, type Setup, scenario, UsageError } from "../tools/simulator/index.ts";
-import { type FaultKind, faultKinds, faultNames, faultsDefault, type Occasions } from "./run/fault-plan.ts";
+import { type FaultKind, faultKinds, faultNames, faultsDefault, noFaults, type Occasions } from "./run/fault-plan.ts";
 import { propertiesOf } from "./run/properties.ts";
 import { drawDecision } from "./run/simulator.ts";
 import { storyOf } from "./run/story.ts";
@@ -78,35 +78,30 @@ const occasionsIn = (runs: readonly SystemRun[], { hosts }: SystemPlan): Occasio
   return { moments: meanOf("moments"), segments: meanOf("segments") };
 };
 
-/** Runs without faults. They end early if a program doesn't start, and `failureToStart` then says why. */
-const probesOf = (
-  plan: SystemPlan,
-): { readonly runs: readonly SystemRun[]; readonly failureToStart?: string | undefined } => {
-  const runs: SystemRun[] = [];
-  for (const seed of countedSeeds) {
-    const { run } = runCalmly(plan, seed);
-    runs.push(run);
-    // A run that is undecided before its first call teaches nothing, and a large application takes seconds to load.
-    const isLost = run.caveats.escape !== undefined && !run.faults.hasBegun;
-    if (isLost || run.hopeless !== undefined) return { runs, failureToStart: run.hopeless };
-  }
-  const failures = runs.map((run) => run.failureToStart(1));
-  return { runs, failureToStart: failures.includes(undefined) ? undefined : failures[0] };
+/** Learns where faults can strike. `probe` has drawn the largest size. */
+const sweepOf = (plan: SystemPlan, budget: SystemFaults, probe: SystemRun): Sweep => {
+  const runs = countedSeeds.map((seed) => runCalmly(plan, seed).run);
+  const space = { budget, counted: occasionsIn(runs, plan), victimsOf: (kind: FaultKind) => victimsOf(plan, kind) };
+  const usual = runs.map(({ faults }) => faults.steps);
+  return new Sweep(space, usual, probe.hasDrawn ? probe.faults.steps : undefined);
 };
 
-/** Learns whether the programs start and where faults can strike. Returns the function that starts a run. */
+/** Learns whether the programs start. Returns the function that starts a run. */
 const starterOf = (plan: SystemPlan, budget: SystemFaults): StartBoxes => {
-  const probe = { ...plan, isProbe: true };
-  const { runs, failureToStart } = probesOf(probe);
-  const isSized = failureToStart === undefined && runs.some(({ hasDrawn }) => hasDrawn);
-  const largest = isSized ? runCalmly(probe, 1, { isLargest: true }).run.faults.steps : undefined;
-  const usual = runs.map(({ faults }) => faults.steps);
-  const space = { budget, counted: occasionsIn(runs, plan), victimsOf: (kind: FaultKind) => victimsOf(plan, kind) };
-  const sweep = new Sweep(space, usual, largest);
+  const probe = runCalmly({ ...plan, isProbe: true }, 1, { isLargest: true }).run;
+  const { failureToStart } = probe;
+  // A large application takes seconds to load, so spare it further runs that would only be refused at their start.
+  const isLost = failureToStart !== undefined || (probe.caveats.escape !== undefined && !probe.faults.hasBegun);
+  const hasBudget = faultKinds.some((kind) => budget[kind]);
+  let sweep: Sweep | undefined;
   return (engine) => {
     const place = engine.choices.forced(sweepDecision, 0, 0);
-    const searched = place === 0 ? plan : { ...plan, steps: sweep.steps, failureToStart };
-    return new SystemRun(searched, engine, sweep.plan(engine.choices, place));
+    // The replay strings of earlier releases have no place, and keep their runs.
+    const searched = place === 0 ? plan : { ...plan, failureToStart };
+    if (!hasBudget || (isLost && place > 0)) return new SystemRun(searched, engine, noFaults);
+    sweep ??= sweepOf(plan, budget, probe);
+    const swept = place === 0 ? plan : { ...searched, steps: sweep.steps };
+    return new SystemRun(swept, engine, sweep.plan(engine.choices, place));
   };
 };
 

@@ -82,6 +82,8 @@ it.each([
     "code from the simulated disk .system.mjs.",
     `require("fs").writeFileSync("system.mjs", ""); require("./system.mjs")`,
   ],
+  ["in eval or in computed code", `new Function("name", "return imp" + "ort(name)")("node:path").catch(() => {})`],
+  ["in eval or in computed code", `eval("imp" + "ort('node:path')").catch(() => {})`],
   ["vm.SourceTextModule", `new (require("vm").SourceTextModule)("")`],
   ["Object.freeze of a built-in object", "Object.freeze(Array.prototype)"],
 ])("refuses %s with the user's line, though the program catches the error", async (name, code) => {

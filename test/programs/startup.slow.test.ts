@@ -172,10 +172,11 @@ it.each([
   expect(status).toBe(2);
 });
 
-it("a refusal also names the package that the application imports, and the built-in module", async () => {
+it("a refusal also names the package that the application imports", async () => {
   const main = 'import { init } from "tracer"; init();';
   const { text } = await search({ ...withAddon, "main.mjs": main, "system.mjs": systemWith({ run: "main.mjs" }) }, 1);
-  expect(text).toContain("Or replace tracer, or node:module");
+  expect(text).toContain("Or replace tracer");
+  expect(text).not.toContain("node:module");
 });
 
 it.each([
@@ -199,7 +200,7 @@ it("a host may set the time zone that is in force, ask for the terminal's size, 
   const host = { run: "main.cjs", env: { TZ: Intl.DateTimeFormat().resolvedOptions().timeZone } };
   const system = systemWith(host, 'assert.equal(sim.output("api"), "ENOENT\\n");');
   const { status, text } = await search({ "main.cjs": program, "system.mjs": system }, 1);
-  expect(status, text).toBe(0);
+  expect([status, text]).toEqual([0, expect.stringContaining("the size of a terminal")]);
 });
 
 it("a new context has the simulated clock and randomness", async () => {

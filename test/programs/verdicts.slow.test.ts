@@ -340,6 +340,7 @@ it.each([
     "void (async () => { for (;;) await sleep(70_000); })(); await new Promise(() => {});",
     1,
   ],
+  ["while a client of it sends pings", "setInterval(get, 25_000); await sleep(150_000);", 0],
   ["between endless requests", "for (;;) await sleep(5_000).then(get);", 1],
   ["forever", "for (;;) await sleep(5_000);", 1],
 ])("a test that sleeps %s violates termination only if it never ends", async (_name, sleeping, status) => {
@@ -362,6 +363,13 @@ it.each(["await sim.healed();", ""])(
 it.each([
   ["after seconds, and the test is short", 6_000, `${call} await sim.healed();`, "faults: { crashes: 1 }"],
   ["after seconds, and the test is long", 6_000, `${call} ${sleeps(10)} await sim.healed();`, "faults: { crashes: 1 }"],
+  [
+    "after seconds, and the test fails first",
+    3_000,
+    `${call} await sim.healed(); await get();`,
+    "faults: { delays: 1 }",
+  ],
+  ["after 30 seconds, and the test passes", 30_000, 'await sim.call("other", () => {});', "faults: {}"],
   ["at once, and the budget is empty", 0, call, "faults: {}"],
   [
     "at once, beside a manual host",
@@ -383,6 +391,14 @@ it("is violated by a worker that works, and then fails on a job at every start",
     setTimeout(() => { fs.writeFileSync("/tmp/job", ""); process.exit(1); }, 4_000);`;
   const test = `await sim.call("add", () => {}); ${sleeps(20)} await sim.healed();`;
   expect(await search(worker, test, "faults: { pauses: 1 }")).toEqual(says(1, "although all faults are over"));
+});
+
+it("is violated by a test that fails right after the only exit of a worker", async () => {
+  const worker = `import fs from "node:fs";
+    if (fs.existsSync("/tmp/job")) setInterval(() => {}, 1_000);
+    else setTimeout(() => { fs.writeFileSync("/tmp/job", ""); process.exit(1); }, 5_000);`;
+  const test = `await sim.call("add", () => {}); ${sleeps(5)} assert.fail("a job is lost");`;
+  expect(await search(worker, test, "faults: { pauses: 1 }")).toEqual(says(1, "a job is lost"));
 });
 
 it("is violated, and not undecided, if a program's exit fails the test", async () =>
@@ -450,6 +466,7 @@ const inRounds = (size: string): string => `let struckIn = 0;
 
 it.each([
   ["sim.draw", "1 + sim.draw(10)", 10],
+  ["a second sim.draw", "(sim.draw(2), 1 + sim.draw(10))", 10],
   ["Math.random", "1 + Math.random() * 10", 5],
 ])("hits a late round of a test whose size is from %s", async (_source, size, round) => {
   const test = `${inRounds(size)} assert(struckIn < ${round}, "a late fault");`;

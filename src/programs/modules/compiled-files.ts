@@ -11,10 +11,10 @@ import { announceCode } from "../../tools/user-files/late-code.ts";
 import { isUsersFile } from "../../tools/user-files/library-imports.ts";
 import { callLoader } from "../../tools/user-files/loader-calls.ts";
 import { isInPackage } from "../../tools/user-files/module-path.ts";
-import type { NodeFunction } from "../node/patch.ts";
+import { type NodeFunction, refusing } from "../node/patch.ts";
 import { compileCached } from "./cached-compiler.ts";
 import { wantsDecoratorMetadata } from "./decorator-metadata.ts";
-import { importHookOf } from "./evaluated-imports.ts";
+import { withEvaluatedImports } from "./evaluated-imports.ts";
 import { remembered } from "./remembered.ts";
 import { scriptNameOf } from "./stack-traces.ts";
 
@@ -53,10 +53,12 @@ const strictDirective = /^(?:\s|\/\/.*\n|\/\*(?:[^*]|\*(?!\/))*\*\/)*["']use str
 const debuggerComments = (path: string, { map, debuggerMap = map }: ProgramFile): string =>
   debuggerMap === undefined ? "" : `\n//# sourceURL=${pathToFileURL(path)}${inlineMapComment(debuggerMap)}`;
 
+/** The compiler has replaced every `import()` that it could see. */
+const importModuleDynamically = refusing("import() in eval or in computed code", "write the import() as plain code");
+
 const functionOf = (path: string, file: ProgramFile): CompiledFile => {
   const filename = scriptNameOf(path, file.map);
-  const importModuleDynamically = importHookOf(path);
-  const code = file.code + debuggerComments(path, file);
+  const code = withEvaluatedImports(file.code) + debuggerComments(path, file);
   if (file.kind === "commonjs") {
     const body = compileFunction(code, commonJsNames, { filename, importModuleDynamically }) as NodeFunction;
     return { kind: "commonjs", body, isStrict: strictDirective.test(code) };

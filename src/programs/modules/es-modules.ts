@@ -4,6 +4,7 @@ import { pathToFileURL } from "node:url";
 import { needsCompiler } from "../../tools/user-files/module-path.ts";
 import { outside, running } from "../process/simulated-process.ts";
 import { type CompiledFile, type ImportTarget, resolvedImport } from "./compiled-files.ts";
+import { withFunction } from "./evaluated-imports.ts";
 import { type Evaluable, evaluate } from "./evaluation.ts";
 import { resolveOnHost } from "./host-files.ts";
 import {
@@ -121,12 +122,12 @@ export class EsModules {
 
   /** The `import()` of a file. */
   importerOf(importer: string): (specifier: unknown) => Promise<Namespace> {
-    return async (specifier) => {
+    return withFunction(async (specifier) => {
       const text = String(specifier);
       // Node reads the file first.
       await new Promise<void>((resolve) => running().pooled(resolve));
       return (await this.import(find(text, importer))).namespace;
-    };
+    });
   }
 
   require(path: string): unknown {

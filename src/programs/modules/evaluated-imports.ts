@@ -1,30 +1,31 @@
-// `import()` in `eval` or `new Function`, which the compiler can't see. V8 hands it to a hook that must return a real module.
-import vm from "node:vm";
-import { perProcess } from "../process/simulated-process.ts";
+/*
+ * Packages hide `import()` from their compiler in `new Function("name", "return import(name)")`. V8 would pass it to a hook,
+ * but shares such functions between files, and so forgets the importer. Hence these calls of `Function` are replaced.
+ */
+import { parse } from "es-module-lexer/minimal";
 
-type Load = (specifier: string) => Promise<object>;
+type Load = (specifier: unknown) => Promise<unknown>;
 
-/** The running process sets its own `import()` here. */
-export const importers: () => { of?: (path: string) => Load } = perProcess(() => ({}));
+const literal = String.raw`(?:"[^"\n]*"|'[^'\n]*')`;
+const hidingCall = new RegExp(
+  String.raw`(?<![\w$.])Function(?=\((?:\s*${literal}\s*,)*\s*["'\x60][^"'\x60]*\bimport\()`,
+  "g",
+);
 
-const copies = perProcess(() => new Map<object, Promise<vm.Module>>());
+/** The replacement is as long as the word, so the file's map stays true. */
+export const withEvaluatedImports = (code: string): string =>
+  code.includes("import(") ? code.replace(hidingCall, () => "$load$.F") : code;
 
-/** The copy has the exports as they are now, so its bindings are not live. */
-const copyOf = async (namespace: object): Promise<vm.Module> => {
-  const exports = Object.entries(namespace);
-  const module = new vm.SyntheticModule(Object.keys(namespace), () => {
-    for (const [name, value] of exports) module.setExport(name, value);
-  });
-  await module.link(() => module);
-  await module.evaluate();
-  return module;
+const withLoad = (body: string): string =>
+  parse(body)[0]
+    .filter(({ d }) => d >= 0)
+    .reduceRight((text, { ss }) => `${text.slice(0, ss)}$load$${text.slice(ss + "import".length)}`, body);
+
+/** Gives a file's `import()` its member `F`, which works like `Function`. */
+export const withFunction = <Own extends Load>(load: Own): Own => {
+  function F(...parts: readonly string[]): unknown {
+    const source = String(new Function(...parts.slice(0, -1), withLoad(String(parts.at(-1)))));
+    return new Function("$load$", `return ${source}`)(load);
+  }
+  return Object.assign(load, { F });
 };
-
-/** The hook for code that the file at `path` evaluates. */
-export const importHookOf =
-  (path: string) =>
-  async (specifier: string): Promise<vm.Module> => {
-    const namespace = await importers().of!(path)(specifier);
-    if (!copies().has(namespace)) copies().set(namespace, copyOf(namespace));
-    return copies().get(namespace)!;
-  };

@@ -8,7 +8,6 @@ import { CommonJsModules } from "./commonjs-modules.ts";
 import { type CompiledFile, compiledFile, preloaderIn } from "./compiled-files.ts";
 import { loadEnvFiles } from "./env-files.ts";
 import { EsModules } from "./es-modules.ts";
-import { importers } from "./evaluated-imports.ts";
 import { hashingAddonAt, isHashingAddon } from "./hashing-addons.ts";
 import { hostFileAt } from "./host-files.ts";
 import { moduleClass } from "./module-class.ts";
@@ -80,7 +79,6 @@ class ModuleSet {
     const process = running();
     const path = process.command.file;
     const preloader = preloaderIn(process.folder);
-    importers().of = (importer) => this.#es.importerOf(importer);
     loadEnvFiles();
     for (const specifier of preloadedBy("require")) this.#commonJs.preload(specifier, preloader);
     const imports = preloadedBy("import").map((specifier) => () => this.#es.importerOf(preloader)(specifier));

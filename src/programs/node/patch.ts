@@ -52,6 +52,9 @@ export const patchProperty = (owner: object, name: string, get: NodeFunction, se
 /** Enough to reach the user's line from deep inside a package. */
 const framesMax = 100;
 
+/** The built-in modules of which nothing is simulated, so that a stand-in for all of one loses nothing. */
+const replaceable = /^(child_process|cluster|dgram|http2|worker_threads)\./;
+
 interface Refuser {
   readonly error: Error;
   /** Makes the run undecided, whichever process is running by then. */
@@ -72,7 +75,7 @@ export const refuserHere = (what: string): Refuser => {
       const place = placeOf(error);
       const where = place === "" ? "" : ` at ${place}`;
       const why = `${machine.name} uses ${what}${where}, which is not simulated${remedy ? `: ${remedy}` : ""}`;
-      machine.escape(withAdvice(why, file, /^(\w+)\./.exec(what)?.[1]));
+      machine.escape(withAdvice(why, file, replaceable.exec(what)?.[1]));
     },
   };
 };

@@ -1,5 +1,6 @@
 // What programs can't use, and what they should do instead.
 import { PassThrough } from "node:stream";
+import { running } from "../process/simulated-process.ts";
 import { errnoOf, type NodeFunction, patchAll, refuse, refusing } from "./patch.ts";
 import { noTls } from "./tls.ts";
 
@@ -65,11 +66,12 @@ export function TLSSocket(stream: unknown): object {
 }
 
 /** Packages run these programs only to learn the size of the terminal. A host has none of them, like most containers. */
-const terminalQueries: readonly unknown[] = ["tput", "resize", "stty"];
+const terminalQueries: readonly unknown[] = ["tput", "resize"];
 
 /** The `child_process.execFileSync` of programs. */
 export const execFileSync = (file: unknown): never => {
   if (!terminalQueries.includes(file)) return refuse("child_process.execFileSync", ownHost);
+  running().machine.leaveOut("the size of a terminal");
   const fields = { errno: errnoOf("ENOENT"), code: "ENOENT", syscall: `spawnSync ${file}`, path: file };
   throw Object.assign(new Error(`spawnSync ${file} ENOENT`), fields);
 };

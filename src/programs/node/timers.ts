@@ -33,7 +33,8 @@ class Scheduled {
       this.#scope.runInAsyncScope(this.#callback, this, ...this.#args);
     };
     this.#task = delayMs === null ? this.#loop.soon(fire) : this.#loop.after(delayMs * 1_000, fire);
-    if (delayMs !== null && !repeats) this.#loop.timeouts?.set(this.#hold, this.#loop.nowUs + delayMs * 1_000);
+    if (delayMs !== null && !repeats)
+      this.#loop.timeouts?.set(this.#hold, { dueUs: this.#loop.nowUs + delayMs * 1_000, delayMs });
     this.#hold.isActive = true;
     this._destroyed = false;
   }

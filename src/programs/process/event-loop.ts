@@ -11,8 +11,8 @@ const slowTurnEvery = 8;
 export class EventLoop {
   /** The number of timers, sockets and requests that keep the process alive. */
   holds = 0;
-  /** If it is set, it has the pending timers that don't repeat, each with the time at which it is due. */
-  timeouts: Map<Hold, number> | undefined;
+  /** If it is set, it has the pending timers that don't repeat. */
+  timeouts: Map<Hold, { readonly dueUs: number; readonly delayMs: number }> | undefined;
   readonly #machineUs: () => number;
   readonly #random: Random;
   readonly #timers = new TaskQueue();

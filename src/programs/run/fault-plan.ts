@@ -76,11 +76,13 @@ export interface FaultSpace {
 export interface RunPlan {
   readonly faults: readonly PlannedFault[];
   /**
-   * The test's first `sim.draw` is taken for its size, and reaches at least this share of its range. Otherwise a fault in a
+   * The test's first draws are taken for its size, and reach at least this share of their ranges. Otherwise a fault in a
    * late round would mostly come after the end of the test.
    */
   readonly sizeShareMin: number;
 }
+
+export const noFaults: RunPlan = { faults: [], sizeShareMin: 0 };
 
 /** Above those of the simulator's own kinds, whose decisions have the same names. */
 const firstKindNumber = 100;

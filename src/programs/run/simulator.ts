@@ -166,10 +166,14 @@ const onDisk = <Result>({ misused }: TestSite, { files }: Machine, work: () => R
   }
 };
 
+/** So many draws before the first call count as sizes. Any further ones are probably data. */
+const sizeDrawsMax = 3;
+
 const draw = (site: TestSite, below: number): number => {
   if (!Number.isInteger(below) || below < 1 || below > 2 ** 32)
     site.misused(new Error(`sim.draw takes a whole number from 1 to 2 ** 32, not ${below}`));
-  const least = site.draws === 0 ? Math.max(0, Math.ceil(site.sizeShareMin * below) - 1) : 0;
+  const isSize = site.draws < (site.faults.hasBegun ? 1 : sizeDrawsMax);
+  const least = isSize ? Math.max(0, Math.ceil(site.sizeShareMin * below) - 1) : 0;
   return least + site.engine.choices.below(drawDecision, 0, site.draws++, below - least);
 };
 

@@ -11,6 +11,7 @@ import {
   type FaultKind,
   type FaultSpace,
   faultKinds,
+  noFaults,
   type Occasion,
   type PlannedFault,
   type RunPlan,
@@ -92,7 +93,7 @@ export class Sweep {
     const space = this.#space;
     if (place === 0 || this.#targets.length === 0) return { faults: drawFaults(choices, space), sizeShareMin: 0 };
     const role = roles[place % roles.length];
-    if (role === "calm") return { faults: [], sizeShareMin: 0 };
+    if (role === "calm") return noFaults;
     const draw = new PlanDraw(choices, "swept fault", 0);
     const turn = turnAt(place);
     const { fault, sizeShareMin } = role === "aimed" ? this.#aimed(turn, draw) : this.#anywhere(turn, draw);

@@ -39,9 +39,9 @@ export interface SystemPlan extends Pick<System, "faults" | "timeoutMs" | "linea
   /** Finds the test among the exports of the system's file, which each run evaluates anew. */
   testOf(exports: Namespace): System["test"];
   readonly steps?: KnownSteps;
-  /** A probe is a run without faults before the search, which only serves to learn about the system. */
+  /** The probe is a run without faults before the search. It goes on after the test, to see whether the programs stay up. */
   readonly isProbe?: boolean;
-  /** Why a program didn't start in the probes. No further run is worth its cost then. */
+  /** Why a program didn't start in the probe. No further run is worth its cost then. */
   readonly failureToStart?: string | undefined;
   /** What every verdict has to name as not tried. */
   readonly notTried?: readonly string[];
@@ -65,6 +65,8 @@ export const victimsOf = ({ hosts, faults }: SystemPlan, kind?: FaultKind): read
 
 /** A program gets this many starts to wait for the others, and more until the test has made its first call. */
 const failedStartsMax = 10;
+/** Enough for two starts of a program that tries to reach its database for 30 seconds. */
+const probeRunsOnUs = 70_000_000;
 const startGapUs = 100_000;
 const timeoutMsDefault = 120_000;
 
@@ -82,8 +84,6 @@ const headings = {
 /** One run of a system: its machines, its faults and its test. */
 export class SystemRun implements BoxRun {
   isOver = false;
-  /** Why a probe has ended early: a program kept failing to start. */
-  hopeless: string | undefined;
   /** What the test threw first, with its place. */
   testError: string | undefined;
   readonly faults: Faults;
@@ -106,6 +106,8 @@ export class SystemRun implements BoxRun {
   #interferedAtUs: number | undefined;
   #escape: string | undefined;
   #idle: string | undefined;
+  /** Why a probe has ended early: a program kept failing to start. */
+  #hopeless: string | undefined;
   #violated: SystemProperty | undefined;
   /** Once the test has ended, only the programs can violate a property. */
   #hasTestEnded = false;
@@ -156,27 +158,33 @@ export class SystemRun implements BoxRun {
     return (this.#testSite?.draws ?? 0) > 0;
   }
 
-  /**
-   * Why a program has failed at each of at least `startsMin` starts, although the test has left it alone. One that has
-   * accepted a connection has started. Ask only in a run without faults.
-   */
-  failureToStart(startsMin: number): string | undefined {
+  /** Why a program has failed at each of its starts, although the test has left it alone. Ask only after a probe. */
+  get failureToStart(): string | undefined {
+    return this.#hopeless ?? this.#failureAmong(this.#machines, 2);
+  }
+
+  #failureAmong(machines: readonly Machine[], startsMin: number): string | undefined {
     // A refusal is reported as such, and so is an exception, with its stack.
     const isExplained = this.#escape !== undefined || this.#violated === "exceptions";
     if (isExplained || this.#interferedAtUs !== undefined) return undefined;
-    return this.#machines
-      .filter(({ node }) => !this.#traffic.servers.has(node))
-      .flatMap((machine) => this.#crashLoops.failureToStart(machine, startsMin) ?? [])[0];
+    return machines.flatMap((machine) => this.#crashLoops.failureToStart(machine, startsMin) ?? [])[0];
   }
 
-  /** Each start may cost seconds, so a probe doesn't wait for the test to give up. */
+  /** Each start may cost seconds, so a probe gives up early on a program that has never accepted a connection. */
   #endIfHopeless(): void {
     // A program may wait for a host that the test has yet to start.
-    if (this.#machines.some(({ host, starts }) => host.manual === true && starts === 0)) return;
-    const failure = this.failureToStart(this.faults.hasBegun ? failedStartsMax : 3 * failedStartsMax);
-    if (failure === undefined) return;
-    this.hopeless = failure;
-    this.#undecided(failure);
+    const isIncomplete = this.#machines.some(({ host, starts }) => host.manual === true && starts === 0);
+    if (isIncomplete && !this.#hasTestEnded) return;
+    const silent = this.#machines.filter(({ node }) => !this.#traffic.servers.has(node));
+    this.#hopeless ??= this.#failureAmong(silent, this.faults.hasBegun ? failedStartsMax : 3 * failedStartsMax);
+    if (this.#hopeless !== undefined) this.#undecided(this.#hopeless);
+  }
+
+  /** Lets the programs go on after the test, which can't fail any more. */
+  #runOn(forUs: number): void {
+    this.#hasTestEnded = true;
+    this.faults.end();
+    this.#machines[testNode]!.after(forUs, () => this.#pass());
   }
 
   #site(): RunSite {
@@ -336,13 +344,11 @@ export class SystemRun implements BoxRun {
     else if (lateFailure !== undefined) this.#violate("test", testNode, lateFailure);
     for (const { name } of this.#machines.filter((machine) => this.#crashLoops.keepsFailing(machine)))
       this.#notTried.add(`whether the host ${name} recovers, since it was still failing at the end of a run`);
-    this.#hasTestEnded = true;
+    if (this.#plan.isProbe === true) return this.#runOn(probeRunsOnUs);
     const isInDoubt = this.#machines.some(({ host, process }) => host.mayThrow !== true && process?.mayBeShuttingDown);
-    // If nothing has worked, a program may still be on its way to a failed start.
-    const awaitsFailure = this.#plan.isProbe === true && this.#calls.idleText !== undefined;
-    if (!isInDoubt && !awaitsFailure) return this.#pass();
-    this.faults.end();
-    this.#machines[testNode]!.after(shutdownUsMax, () => this.#pass());
+    if (isInDoubt) return this.#runOn(shutdownUsMax);
+    this.#hasTestEnded = true;
+    this.#pass();
   }
 
   #pass(): void {
@@ -393,6 +399,7 @@ export class SystemRun implements BoxRun {
     { marked = [], stack = [] }: { readonly marked?: readonly EventId[]; readonly stack?: readonly string[] } = {},
   ): void {
     if (this.isOver || (node === testNode && this.#hasTestEnded)) return;
+    if (node === testNode && this.#plan.isProbe === true) return this.#runOn(probeRunsOnUs);
     this.isOver = true;
     this.#violated = property;
     this.#idle = "a run ends at its first violation";

@@ -59,11 +59,13 @@ export class TimeWatch {
     this.#check(test);
   }
 
-  /** When the test wakes up, if it only sleeps and doesn't poll. */
+  /** When the test wakes up, if it sleeps: it has one long timer, or short ones between which it doesn't poll. */
   #endOfSleepUs({ loop }: SimulatedProcess): number | undefined {
-    const endsUs = [...loop.timeouts!].flatMap(([{ hasRef }, dueUs]) => (hasRef ? dueUs : []));
-    const endUs = endsUs.reduce((one, other) => Math.min(one, other), Number.POSITIVE_INFINITY);
-    const isQuiet = endUs - this.#lookedAtUs > (this.#site.timeoutMs * 1_000) / 2;
-    return endsUs.length > 0 && isQuiet ? endUs : undefined;
+    const longMs = this.#site.timeoutMs / 2;
+    const timers = [...loop.timeouts!].flatMap(([{ hasRef }, timer]) => (hasRef ? timer : []));
+    const byTime = timers.sort((one, other) => one.dueUs - other.dueUs);
+    const [first] = byTime;
+    const isQuiet = first !== undefined && first.dueUs - this.#lookedAtUs > longMs * 1_000;
+    return (isQuiet ? first : byTime.find(({ delayMs }) => delayMs > longMs))?.dueUs;
   }
 }

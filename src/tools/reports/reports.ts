@@ -46,7 +46,7 @@ export interface RunReport {
   readonly events?: number;
   /** The time limit ended a random search. */
   readonly isTimeUp?: true;
-  /** The verdicts are undecided only because there are warnings, and the user has asked for strictness. */
+  /** The verdicts are undecided, since there are warnings and the user has asked for strictness. */
   readonly failsOnWarnings?: true;
   /** The number of runs that were requested, if the time limit ended the search early. */
   readonly runsWanted?: number;

@@ -12,23 +12,30 @@ const timeWarnings = ({ isOfPrograms, isTimeUp, runs }: RunReport): readonly str
     ? [`The time limit ended the search after only ${counted(runs, "run")}. Use --runs 200 without --seconds.`]
     : [];
 
-/** The warnings of a report, as sentences. There are none unless every property has held in the search. */
+const allWarnings = (report: RunReport): readonly string[] => [
+  ...(report.summary?.warnings ?? []).map(({ text }) => text),
+  ...timeWarnings(report),
+];
+
+const labelled = (text: string): string => `Warning: ${text}`;
+
+/** The warnings of a report, as sentences. Without strictness, there are none unless every property holds. */
 export const warningsOf = (report: RunReport): readonly string[] =>
-  outcomeOf(report) === "holds" || report.failsOnWarnings === true
-    ? [...(report.summary?.warnings ?? []).map(({ text }) => text), ...timeWarnings(report)]
-    : [];
+  outcomeOf(report) === "holds" || report.failsOnWarnings === true ? allWarnings(report) : [];
 
-/** The same, as they are printed. */
+/** The same, as they are printed under the verdicts. A strict report has them in its verdicts. */
 export const warningLinesOf = (report: RunReport): readonly string[] =>
-  // A strict report has them in its verdicts.
-  report.failsOnWarnings === true ? [] : warningsOf(report).map((text) => `Warning: ${text}`);
+  report.failsOnWarnings === true ? [] : warningsOf(report).map(labelled);
 
-/** Makes every verdict undecided if there is a warning. */
+/** Makes every verdict undecided if there is a warning. One that is so already could otherwise hold after a merge. */
 export const strictly = (report: RunReport): RunReport => {
-  const clause = warningLinesOf(report).join("\n");
-  if (clause === "") return report;
+  const lines = allWarnings(report).map(labelled);
+  if (lines.length === 0 || outcomeOf(report) === "violated") return report;
   // This strength keeps other shards from overruling the verdict.
   const strength = { by: "budget", runs: report.runs } as const;
-  const verdicts = report.verdicts.map((verdict): Verdict => ({ ...verdict, verdict: "unknown", clause, strength }));
+  const verdicts = report.verdicts.map((verdict): Verdict => {
+    const reasons = verdict.verdict === "holds" ? [] : [verdict.clause ?? []].flat();
+    return { ...verdict, verdict: "unknown", clause: [...reasons, ...lines].join("\n"), strength };
+  });
   return { ...report, verdicts, failsOnWarnings: true };
 };

@@ -10,6 +10,9 @@ const main = async () => {
     counter.increment === plain.increment,
     counter === (await load("./parts/counter.mjs")),
   );
+  counter.increment();
+  console.log(counter.count, counter === (await require("./parts/hidden-import.cjs")("./counter.mjs")));
+  console.log(counter === (await Function("return path => import(path)")()("./parts/counter.mjs")));
   console.log((await load("node:path")).sep, Object.keys(await load("./parts/slow.mjs")));
   console.log(await load("./parts/missing.mjs").catch(({ code }) => code));
 };

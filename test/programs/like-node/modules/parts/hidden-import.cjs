@@ -1,0 +1,1 @@
+module.exports = new Function("name", "return import(name)");
