@@ -89,7 +89,7 @@ const sweepOf = (plan: SystemPlan, budget: SystemFaults, probe: SystemRun): Swee
 /** Learns whether the programs start. Returns the function that starts a run. */
 const starterOf = (plan: SystemPlan, budget: SystemFaults): StartBoxes => {
   const probe = runCalmly({ ...plan, isProbe: true }, 1, { isLargest: true }).run;
-  const { failureToStart } = probe;
+  const failureToStart = probe.starts!.failure;
   // A large application takes seconds to load, so spare it further runs that would only be refused at their start.
   const isLost = failureToStart !== undefined || (probe.caveats.escape !== undefined && !probe.faults.hasBegun);
   const hasBudget = faultKinds.some((kind) => budget[kind]);

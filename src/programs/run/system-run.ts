@@ -27,6 +27,7 @@ import type { Host } from "./hosts.ts";
 import { Machine, type RunSite } from "./machine.ts";
 import type { SystemProperty } from "./properties.ts";
 import { simulatorOf, type TestSite, warmUpUs } from "./simulator.ts";
+import { StartWatch } from "./start-watch.ts";
 import type { KnownSteps } from "./sweep.ts";
 import { errorText, framesOf, valueText, withPlace } from "./texts.ts";
 import { TimeWatch } from "./time-watch.ts";
@@ -63,10 +64,6 @@ export const victimsOf = ({ hosts, faults }: SystemPlan, kind?: FaultKind): read
     return isNamed && !isSpared ? node : [];
   });
 
-/** A program gets this many starts to wait for the others, and more until the test has made its first call. */
-const failedStartsMax = 10;
-/** Enough for two starts of a program that tries to reach its database for 30 seconds. */
-const probeRunsOnUs = 70_000_000;
 const startGapUs = 100_000;
 const timeoutMsDefault = 120_000;
 
@@ -87,6 +84,8 @@ export class SystemRun implements BoxRun {
   /** What the test threw first, with its place. */
   testError: string | undefined;
   readonly faults: Faults;
+  /** Only the probe has one. */
+  readonly starts: StartWatch | undefined;
   readonly #plan: SystemPlan;
   readonly #sizeShareMin: number;
   readonly #timeoutMs: number;
@@ -106,8 +105,6 @@ export class SystemRun implements BoxRun {
   #interferedAtUs: number | undefined;
   #escape: string | undefined;
   #idle: string | undefined;
-  /** Why a probe has ended early: a program kept failing to start. */
-  #hopeless: string | undefined;
   #violated: SystemProperty | undefined;
   /** Once the test has ended, only the programs can violate a property. */
   #hasTestEnded = false;
@@ -151,6 +148,7 @@ export class SystemRun implements BoxRun {
       timeoutMs: this.#timeoutMs,
       stuck: (clause, marked) => this.#violate("calls", testNode, clause, { marked }),
     });
+    this.starts = plan.isProbe === true ? this.#startWatch() : undefined;
     if (plan.failureToStart !== undefined) this.#undecided(plan.failureToStart);
   }
 
@@ -158,33 +156,26 @@ export class SystemRun implements BoxRun {
     return (this.#testSite?.draws ?? 0) > 0;
   }
 
-  /** Why a program has failed at each of its starts, although the test has left it alone. Ask only after a probe. */
-  get failureToStart(): string | undefined {
-    return this.#hopeless ?? this.#failureAmong(this.#machines, 2);
-  }
-
-  #failureAmong(machines: readonly Machine[], startsMin: number): string | undefined {
-    // A refusal is reported as such, and so is an exception, with its stack.
-    const isExplained = this.#escape !== undefined || this.#violated === "exceptions";
-    if (isExplained || this.#interferedAtUs !== undefined) return undefined;
-    return machines.flatMap((machine) => this.#crashLoops.failureToStart(machine, startsMin) ?? [])[0];
-  }
-
-  /** Each start may cost seconds, so a probe gives up early on a program that has never accepted a connection. */
-  #endIfHopeless(): void {
-    // A program may wait for a host that the test has yet to start.
-    const isIncomplete = this.#machines.some(({ host, starts }) => host.manual === true && starts === 0);
-    if (isIncomplete && !this.#hasTestEnded) return;
-    const silent = this.#machines.filter(({ node }) => !this.#traffic.servers.has(node));
-    this.#hopeless ??= this.#failureAmong(silent, this.faults.hasBegun ? failedStartsMax : 3 * failedStartsMax);
-    if (this.#hopeless !== undefined) this.#undecided(this.#hopeless);
+  #startWatch(): StartWatch {
+    return new StartWatch({
+      machines: this.#machines,
+      crashLoops: this.#crashLoops,
+      servers: this.#traffic.servers,
+      isExplained: () => (this.#escape ?? this.#interferedAtUs) !== undefined || this.#violated === "exceptions",
+    });
   }
 
   /** Lets the programs go on after the test, which can't fail any more. */
-  #runOn(forUs: number): void {
+  #runOn(forUs: number, then: () => void): void {
     this.#hasTestEnded = true;
     this.faults.end();
-    this.#machines[testNode]!.after(forUs, () => this.#pass());
+    this.#machines[testNode]!.after(forUs, then);
+  }
+
+  #runOnWhileInDoubt(starts: StartWatch, passedUs: number = provenUs): void {
+    const next = (): void =>
+      starts.isInDoubt(passedUs) ? this.#runOnWhileInDoubt(starts, passedUs + provenUs) : this.#pass();
+    this.#runOn(provenUs, next);
   }
 
   #site(): RunSite {
@@ -344,9 +335,9 @@ export class SystemRun implements BoxRun {
     else if (lateFailure !== undefined) this.#violate("test", testNode, lateFailure);
     for (const { name } of this.#machines.filter((machine) => this.#crashLoops.keepsFailing(machine)))
       this.#notTried.add(`whether the host ${name} recovers, since it was still failing at the end of a run`);
-    if (this.#plan.isProbe === true) return this.#runOn(probeRunsOnUs);
+    if (this.starts !== undefined) return this.#runOnWhileInDoubt(this.starts);
     const isInDoubt = this.#machines.some(({ host, process }) => host.mayThrow !== true && process?.mayBeShuttingDown);
-    if (isInDoubt) return this.#runOn(shutdownUsMax);
+    if (isInDoubt) return this.#runOn(shutdownUsMax, () => this.#pass());
     this.#hasTestEnded = true;
     this.#pass();
   }
@@ -387,7 +378,9 @@ export class SystemRun implements BoxRun {
     if (node !== testNode && exit.code !== null && !machine.isHeldDown && !this.isOver)
       this.#remarks.add(headings.exits, `${machine.name} (code ${exit.code})`);
     this.#crashLoops.exited(machine, exit, lifeUs, this.faults.hasStruck);
-    if (this.#plan.isProbe === true) this.#endIfHopeless();
+    const phase = this.faults.hasBegun ? "calling" : "before calls";
+    const failure = this.starts?.exited(this.#hasTestEnded ? "ended" : phase);
+    if (failure !== undefined) this.#undecided(failure);
     for (const done of this.#exitWaiters.get(node) ?? []) done(exit);
     this.#exitWaiters.delete(node);
   }
@@ -399,7 +392,7 @@ export class SystemRun implements BoxRun {
     { marked = [], stack = [] }: { readonly marked?: readonly EventId[]; readonly stack?: readonly string[] } = {},
   ): void {
     if (this.isOver || (node === testNode && this.#hasTestEnded)) return;
-    if (node === testNode && this.#plan.isProbe === true) return this.#runOn(probeRunsOnUs);
+    if (node === testNode && this.starts !== undefined) return this.#runOnWhileInDoubt(this.starts);
     this.isOver = true;
     this.#violated = property;
     this.#idle = "a run ends at its first violation";
