@@ -154,6 +154,7 @@ const withAddon: Files = {
   "node_modules/hooker/index.js": 'module.exports = () => require("node:module").register("x");',
   "node_modules/compiler/index.js": 'require.extensions[".cjs"] = () => {};',
   "fake.cjs": 'module.exports = "fake";',
+  "start.cjs": "module.exports = (cluster) => cluster.fork();",
 };
 
 it.each([
@@ -162,6 +163,7 @@ it.each([
   ["hooker", 'import { init } from "tracer"; setTimeout(init);'],
   ["compiler", 'import "compiler"; import "./fake.cjs";'],
   ["images", 'await import("images").catch(() => process.exit(1));'],
+  ["cluster", 'import cluster from "cluster"; import start from "./start.cjs"; start(cluster);'],
   ["child_process", 'import { fork } from "child_process"; fork("job.js");'],
 ])("refuses with the line that replaces %s: %s", async (name, program) => {
   const { status, text } = await search(
@@ -201,6 +203,24 @@ it("a host may set the time zone that is in force, ask for the terminal's size, 
   const system = systemWith(host, 'assert.equal(sim.output("api"), "ENOENT\\n");');
   const { status, text } = await search({ "main.cjs": program, "system.mjs": system }, 1);
   expect([status, text]).toEqual([0, expect.stringContaining("the size of a terminal")]);
+});
+
+it.each([
+  ['exec node  "$basedir/../main.cjs" "$@"', 0, "no violation"],
+  ["node main.cjs", 64, "which is a shell script"],
+])("a host follows a shell script only if pnpm has written it: %s", async (line, status, text) => {
+  const system = systemWith({ run: "bin/tool" }, 'assert.equal(sim.output("api"), "hello\\n");');
+  const files = { "bin/tool": `#!/bin/sh\n  ${line}\n`, "main.cjs": 'console.log("hello");', "system.mjs": system };
+  expect(await search(files, 1)).toEqual({ status, text: expect.stringContaining(text) });
+});
+
+it("a story keeps the error and the last line of a long output", async () => {
+  const program = `for (let at = 0; at < 20; at++) console.log(at === 12 ? "Failed: no key" : "line " + at);`;
+  const { text } = await search(
+    { "main.cjs": program, "system.mjs": systemWith({ run: "main.cjs" }, "assert(0);") },
+    1,
+  );
+  expect(text).toMatch(/more lines, among them:.*Failed: no key.*line 19/);
 });
 
 it("a new context has the simulated clock and randomness", async () => {

@@ -70,7 +70,9 @@ export const standInAdviser = (): Adviser => {
   return (refusal, file, module) => {
     const all = [...imports.values()];
     const packages = outside(() => importsTo(file, all, entry));
-    const builtin = all.find(({ importer, path }) => importer === file && path === `node:${module}`);
+    const ofModule = all.filter(({ path }) => path === `node:${module}`);
+    // The file may have got the module as an argument.
+    const builtin = ofModule.find(({ importer }) => importer === file) ?? ofModule.at(-1);
     const keys = new Set([packages[0], packages.at(-1), builtin].flatMap((one) => one?.specifier ?? []));
     return keys.size === 0 || standIns === undefined ? refusal : `${refusal}. ${adviceOn([...keys], standIns)}`;
   };

@@ -13,7 +13,7 @@ export const isSimulated = (module: string): boolean => simulated.test(module);
 const ownHost = "make it a host of its own";
 const remedies: { readonly [module: string]: string } = {
   child_process: ownHost,
-  cluster: ownHost,
+  cluster: "run the program as one worker, with a stand-in that has isWorker: true and isPrimary: false",
   worker_threads: "threads can't run inside",
   dgram: "UDP is left out",
   http2: "Node's HTTP/2 is left out; use HTTP/1.1",

@@ -1,5 +1,5 @@
 // Turns the hosts of a system into one list of machines, each with a program.
-import { existsSync, realpathSync } from "node:fs";
+import { existsSync, readFileSync, realpathSync, statSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { builtFile } from "../../tools/package/built-files.ts";
@@ -63,13 +63,25 @@ const replicasOf = (group: string, host: ClusterHosts): readonly Host[] => {
   }));
 };
 
+/** In node_modules/.bin, npm puts a link to a package's program. pnpm puts a shell script that starts it. */
+const behindShim = (name: string, path: string): string => {
+  const text = statSync(path).isFile() ? readFileSync(path, "utf8") : "";
+  if (!/^#!.*\b(?:ba)?sh\b/.test(text)) return path;
+  const [, target] = /^\s*exec node\s+"\$basedir\/([^"]+)" "\$@"/m.exec(text) ?? [];
+  const program = target && resolve(dirname(path), target);
+  if (program && existsSync(program)) return program;
+  throw new UsageError(
+    `the host ${name} runs ${path}, which is a shell script: give the JavaScript file that it starts`,
+  );
+};
+
 const programOf = (name: string, host: ProgramHost, folder: string, common: ReadonlyMap<string, StandIn>): Host => {
   const path = resolve(folder, host.run);
   if (!existsSync(path)) throw new UsageError(`the host ${name} runs ${host.run}, but there is no file ${path}`);
   const startup = startupOf(name, host, folder);
   const bySpecifier = new Map([...common, ...standInsOf(host.standIns, folder, name)]);
   const standIns = { kind: "program", bySpecifier } as const;
-  return { ...host, name, group: name, run: realpathSync(path), files: [], startup, standIns };
+  return { ...host, name, group: name, run: realpathSync(behindShim(name, path)), files: [], startup, standIns };
 };
 
 const testHostOf = (file: string, standIns: HostStandIns): Host => ({

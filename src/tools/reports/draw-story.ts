@@ -206,6 +206,15 @@ const foldsText = (folds: ReadonlyMap<Row, string>): string => {
   return `\nNot shown: ${counted(folds.size, "row")}. --trace FILE saves them all.\n${list}`;
 };
 
+/** A program's reason to give up comes after its banners: it is the first line that tells of an error, or the last. */
+const gistOf = (lines: readonly string[]): readonly string[] => {
+  if (lines.length <= 3) return lines;
+  const last = lines.length - 1;
+  const error = lines.findIndex((line) => /error|fail|fatal/i.test(line));
+  const telling = lines.filter((_, at) => at === error || at === last);
+  return [`and ${lines.length} more lines, among them:`, ...telling];
+};
+
 /** The remarks, with the calls on disks between them. Those that don't fit are counted. */
 const withDiskCalls = ({ remarks, diskCalls }: Row): readonly string[] => {
   const shown = diskCalls
@@ -217,9 +226,7 @@ const withDiskCalls = ({ remarks, diskCalls }: Row): readonly string[] => {
     const rest = more > 0 && shown.at(-1)!.after === count ? ` and ${counted(more, "more call")}` : "";
     return texts.length === 0 ? [] : [texts.join(", ") + rest];
   };
-  const others =
-    remarks.length > remarksMax + 1 ? [`and ${remarks.length - remarksMax} more lines`] : remarks.slice(remarksMax);
-  const kept = [...remarks.slice(0, remarksMax), ...others];
+  const kept = [...remarks.slice(0, remarksMax), ...gistOf(remarks.slice(remarksMax))];
   return [...kept.flatMap((remark, at) => [...textAfter(at), remark]), ...textAfter(kept.length)];
 };
 
