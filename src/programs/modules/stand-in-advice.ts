@@ -30,8 +30,9 @@ const importsTo = (file: string, imports: readonly NamedImport[], entry: string)
       ({ importer, path }) => installedPackageOf(path) === folder && installedPackageOf(importer) !== folder,
     );
     if (entering === undefined) break;
-    if (manifestOf(folder!)["os"] === undefined || chain.length > 0) chain.push(entering);
+    const isBuild = chain.length === 0 && manifestOf(folder!)["os"] !== undefined;
     folder = installedPackageOf(entering.importer);
+    if (!isBuild || passed.has(folder)) chain.push(entering);
   }
   return chain;
 };
