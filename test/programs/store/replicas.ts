@@ -76,7 +76,9 @@ export class Replicas {
     assert.notEqual(code, exitFault, `${host} has an internal error: ${why}`);
     const isDamaged = sim.faults().some((fault) => fault.kind === "damagedDisks" && fault.host === host);
     assert(isDamaged, `${host} stops, although its disk is undamaged: ${why}`);
-    assert(!builds[this.#build].repairs, `${host} stops, and does not repair its disk: ${why}`);
+    // Until its first start is complete, a directory has no copy of its identity, and no data either.
+    const isNew = !sim.output(host).includes(startedLine);
+    assert(isNew || !builds[this.#build].repairs, `${host} stops, and does not repair its disk: ${why}`);
     await this.stop(id);
   }
 }

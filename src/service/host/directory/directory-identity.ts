@@ -156,6 +156,8 @@ export const identify = async (
     return identity;
   }
   const content = await migrated(files, path, bytes, migrations);
+  if (typeof content["cluster"] !== "string" || typeof content["member"] !== "number")
+    throw new DirectoryRefusedError(`${path} names no member, so it is damaged: restore it from a copy.`);
   if (content["cluster"] !== cluster || content["member"] !== member)
     throw new DirectoryRefusedError(
       `${directory} belongs to member ${String(content["member"])} of cluster ${JSON.stringify(content["cluster"])}, ` +

@@ -162,6 +162,12 @@ describe("the identity file of a data directory", () => {
     expect(await identify(files, "data", "bank", 2)).toEqual(identity);
   });
 
+  it("an identity file without a member is called damaged, and not foreign", async () => {
+    const files = new MemoryFiles();
+    await files.writeSmall("data/replica.json", new TextEncoder().encode('{"format":2,"cluster":"bank","membes":2}'));
+    await expect(identify(files, "data", "bank", 2)).rejects.toThrow("so it is damaged");
+  });
+
   it("a foreign, newer or corrupt identity file is refused and left unchanged", async () => {
     const files = new MemoryFiles();
     await identify(files, "data", "bank", 2);
