@@ -15,6 +15,7 @@ export const programs = {
       "src/programs/is-system-file",
       "src/programs/load-system",
       "src/programs/system.ts",
+      "src/programs/time-zone",
       "src/entries/programs.ts",
     ],
     works: "src/programs/check-system.test.ts: accepts programs and clusters",

@@ -12,4 +12,4 @@ export const bug = system({
   },
 });
 
-export const moreFaults = system({ ...bug, faults: { crashes: 4 } });
+export const moreFaults = system({ ...bug, faults: { crashes: 4, resets: 4 } });
