@@ -29,7 +29,7 @@ export const programs = {
   "programs: stand-ins": {
     sources: ["src/programs/stand-in-options", "src/programs/modules/stand-in", "src/programs/run/unused-stand-ins"],
     works: "test/programs/startup.slow.test.ts: stand-ins replace modules",
-    refuses: tests("test/programs/startup.slow.test.ts", "refuses a part of a package", "refuses a top-level import"),
+    refuses: tests("test/programs/startup.slow.test.ts", "refuses with the line", "refuses a top-level import"),
   },
   "programs: hooks into require, password hashes, pino and watchers": {
     sources: ["src/programs/modules/", "src/programs/node/fs/watchers", "src/programs/disk/watches"],
