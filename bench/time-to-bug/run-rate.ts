@@ -42,6 +42,8 @@ const timedRuns = ([lab, bug]: Subject, seed: number): readonly TimedRun[] => {
 
 /** The runs per CPU second, divided by the baseline's. Runs count as equal if they have the same seed and as many steps. */
 export const runRate = (current: Subject, baseline: Subject, searches: number): number => {
+  // `isSlow` has warmed up only the baseline's compiler.
+  for (const subject of [current, baseline]) timedRuns(subject, 1);
   let [currentMs, baselineMs] = [0, 0];
   for (let search = 0; search < searches; search++) {
     const seed = 1 + search * seedsApart;
