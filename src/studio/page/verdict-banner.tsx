@@ -1,9 +1,7 @@
 import type { JSX } from "preact";
 import { thrownId } from "../../tools/checkers/properties/thrown-id.ts";
-import { isHarshEdit, unshrunkSource } from "../../tools/simulator/harsh/harsh-source.ts";
-import { isShapeEdit } from "../../tools/simulator/harsh/shapes/shape.ts";
+import { isHarshEdit, isSearchEdit, unshrunkSource } from "../../tools/simulator/harsh/harsh-source.ts";
 import { isScheduleEdit } from "../../tools/simulator/pinned/pinned-schedule.ts";
-import { isTinyLimitsEdit } from "../../tools/simulator/scenario/tiny-limits.ts";
 import { titleOf } from "../engine/property-title.ts";
 import { type RunRequest, withSource } from "../engine/run-request.ts";
 import { Button, counted, type StoreProps } from "./controls.tsx";
@@ -19,8 +17,7 @@ const compare = (store: RunStore): Promise<void> =>
     store.nearest.value = nearest;
   }, "Searching for a run that holds");
 
-const isShrunk = ({ edits }: RunRequest): boolean =>
-  edits.some((edit) => !isHarshEdit(edit) && !isShapeEdit(edit) && !isTinyLimitsEdit(edit));
+const isShrunk = ({ edits }: RunRequest): boolean => !edits.every(isSearchEdit);
 
 /**
  * The run as it was before it was minimized. It is rebuilt from the seed, since minimizing may have replaced the edit

@@ -77,8 +77,7 @@ export const searchForQuiescence = (
  */
 export const finiteCounterexample = (searched: QuiescenceSearch): LivenessFinding | null => {
   const { exploration, origins, property, code, quiescence, reported } = searched;
-  // Steps that the table has refused to learn would make a state look quiescent.
-  if (exploration.monitor.refusalOf(0) !== null || exploration.local.dependsOnSharing) return null;
+  if (exploration.monitor.refusalOf(0) !== null) return null;
   if (reported !== undefined) {
     const label = { property: property.id, kind: "safety", code } as const;
     return violatedIn(searched, counterexampleOf(exploration, origins[reported.start]!, reported.steps, label));

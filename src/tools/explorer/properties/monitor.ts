@@ -16,6 +16,7 @@ import { KnownSharings } from "../states/known-sharings.ts";
 import type { NodeImage } from "../states/node-image.ts";
 import { PairTable } from "../states/pair-table.ts";
 import { differenceText, restoreSharing, type Sharing, sharingOf } from "../states/sharing.ts";
+import { revive } from "../steps/local-sharings.ts";
 import { rankAt, ranked } from "./event-ranks.ts";
 import { inspect } from "./inspection.ts";
 
@@ -346,12 +347,12 @@ export class Monitor {
     const report: Report = { premise: () => undefined, violated: (clause) => void clauses.push(clause) };
     if (typeof input === "number") this.#feed(at, value, input, report);
     else {
-      const images = input.split(",").map((local) => this.#atoms.valueOf(Number(local)) as NodeImage);
+      const images = input.split(",").map((local) => revive(this.#atoms.valueOf(Number(local)) as NodeImage));
       this.#inspectOne(at, value, inspect(images), report);
     }
     if (this.#intern(monitored.property, value) === to && clauses.length > 0 === isViolated) return;
     const pairsOf = (one: Sharing): readonly string[] =>
-      restoreSharing([this.#atoms.valueOf(state)], one).map(({ paths }) => paths.join(" and "));
+      restoreSharing([this.#atoms.valueOf(state)], one).map((paths) => paths.join(" and "));
     const difference = differenceText(pairsOf(this.#sharings.firstOf(state)), pairsOf(sharing));
     monitored.sharingRefusal = `in the state of the property, ${difference}`;
   }

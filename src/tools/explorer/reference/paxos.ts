@@ -1,4 +1,5 @@
 import {
+  clone,
   type IO,
   type Links,
   type Module,
@@ -54,10 +55,15 @@ const broadcast = (io: IO<PaxosSpec>, message: PaxosMessage): void => {
   for (const node of io.nodes) if (node !== io.self) io.links.send(node, message);
 };
 
+// Votes and proposals are copied, as the published model copies them. States that differ in what they share count as two.
+const accept = (s: State, ballot: Ballot, proposal: Proposal): void => {
+  s.accepted = clone({ ballot, proposal });
+};
+
 const propose = (s: State, io: IO<PaxosSpec>, proposal: Proposal): void => {
   if (s.proposal !== null) return;
   s.proposal = proposal;
-  s.prepares = perNode(io.nodes, (node) => (node === io.self ? { accepted: s.accepted } : null));
+  s.prepares = perNode(io.nodes, (node) => (node === io.self ? { accepted: clone(s.accepted) } : null));
   s.accepts = perNode(io.nodes, () => false);
   s.ballot = [s.ballot[0] + 1, io.self];
   broadcast(io, { kind: "prepare", ballot: s.ballot });
@@ -73,8 +79,8 @@ const prepared = (s: State, io: IO<PaxosSpec>, from: NodeId, accepted: Vote | nu
     null,
   );
   const proposal = highest?.proposal ?? s.proposal!;
-  s.proposal = proposal;
-  s.accepted = { ballot: s.ballot, proposal };
+  s.proposal = clone(proposal);
+  accept(s, s.ballot, proposal);
   s.accepts[io.self] = true;
   broadcast(io, { kind: "accept", ballot: s.ballot, proposal });
 };
@@ -122,13 +128,13 @@ const paxosServer = (): Module<PaxosSpec> => ({
           case "accept":
             if (compare(s.ballot, message.ballot) > 0) return;
             s.ballot = message.ballot;
-            s.accepted = { ballot: message.ballot, proposal: message.proposal };
+            accept(s, message.ballot, message.proposal);
             return io.links.send(from, { kind: "accepted", ballot: message.ballot });
           case "accepted":
             return compare(message.ballot, s.ballot) === 0 ? accepted(s, io, from) : undefined;
           case "decided":
             s.ballot = message.ballot;
-            s.accepted = { ballot: message.ballot, proposal: message.proposal };
+            accept(s, message.ballot, message.proposal);
             s.decided = true;
         }
       },

@@ -15,6 +15,7 @@ export const boundsOf = ({ model, setup }: Prepared, resolved: ResolvedOptions):
   const candidates = candidatesText(setup);
   const victims = crashesMax > 0 && candidates !== null ? `, ${candidates}` : "";
   const bounds = [`network: ${network}`, `crashes: at most ${crashesMax}${victims}`];
+  if (crashesMax > 0) bounds.push("no crash within a step");
   if (crashesMax > 0 && !resolved.recovers) bounds.push("crashed processes stay down");
   if (network === "ordered") bounds.push(`losses: at most ${lossesMax}`);
   if (network !== "set") bounds.push(`duplicates: at most ${duplicatesMax}`);

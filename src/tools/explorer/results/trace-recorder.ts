@@ -19,7 +19,6 @@ import type { PartitionChange } from "../faults/partitions.ts";
 import type { InitialState } from "../states/initial-states.ts";
 import type { CarriedMessage, Effect, NodeEvent, NodeImage } from "../states/node-image.ts";
 import { withoutIdleSettle } from "../steps/idle-settle.ts";
-import { sharingIn, withSharing } from "../steps/local-sharings.ts";
 import { NodeStep, type StepOptions } from "../steps/node-step.ts";
 import { observedIn } from "../steps/observed-events.ts";
 import { duplicateMode, injectionMode, lossMode, modeCount, partitionMode } from "../steps/step-modes.ts";
@@ -162,7 +161,7 @@ export class TraceRecorder {
     let after = before;
     let effects: readonly Effect[] = step.effects;
     try {
-      const { image } = withoutIdleSettle(this.#steps, step.run(event));
+      const image = withoutIdleSettle(this.#steps, step.run(event));
       // If the search can't store an effect, then neither can the trace.
       effects = [];
       local.store({ state: local.stateOf(before), before, event, after: image, effects: step.effects });
@@ -311,8 +310,8 @@ export class TraceRecorder {
   }
 
   #copyOf(image: NodeImage): NodeImage {
-    const { local, atoms } = this.#exploration;
-    return withSharing(atoms.valueOf(local.stateOf(image)) as NodeImage, sharingIn(image));
+    const { local } = this.#exploration;
+    return local.imageOf(local.stateOf(image));
   }
 
   #nameOf(node: NodeId): string {

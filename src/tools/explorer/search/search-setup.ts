@@ -24,7 +24,7 @@ export const inputOf = (exploration: Exploration, options: ExploreOptions): Sear
   const { resolved, atoms, local, monitor, budgets, symmetry, environment, prepared } = exploration;
   const images = new Map<number, NodeImage>();
   const imageOf = (state: number): NodeImage => {
-    const image = images.get(state) ?? (atoms.valueOf(state) as NodeImage);
+    const image = images.get(state) ?? local.imageOf(state);
     images.set(state, image);
     return image;
   };

@@ -177,7 +177,7 @@ export class Search {
     const status = this.#status;
     const { statesMax, bytesMax, expired, progress, edges, local } = this.#in;
     progress?.(this.distinct, status.generated, this.open);
-    if (local.hasTooManyDraws || local.dependsOnSharing) status.cut = "refusal";
+    if (local.hasTooManyDraws) status.cut = "refusal";
     else if (this.distinct >= statesMax) status.cut = "states";
     else if (Math.max(this.bytes, edges?.bytes ?? 0) >= bytesMax || this.#store.visited.full) status.cut = "memory";
     else if (expired()) status.cut = "time";

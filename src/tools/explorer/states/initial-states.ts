@@ -92,9 +92,9 @@ const deduplicate = (origins: readonly InitialState[]): readonly InitialState[] 
 };
 
 const brokenInvariants = (exploration: Exploration, { locals, monitor: state }: InitialState): readonly Violation[] => {
-  const { atoms, monitor } = exploration;
+  const { local, monitor } = exploration;
   if (!monitor.inspects) return [];
-  const images = locals.map((local) => atoms.valueOf(local) as NodeImage);
+  const images = locals.map((each) => local.imageOf(each));
   return monitor.inspect(state, locals.join(), exploration.inspect(images)).violations;
 };
 

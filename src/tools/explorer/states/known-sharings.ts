@@ -10,9 +10,10 @@ interface SharingCheck {
 const tree: readonly Sharing[] = [""];
 
 /**
- * The sharings with which each state of a process or a property has been reached. Equal states are one state whatever they share, because
- * most shared objects never change. A row is computed with the first sharing of its state. That is sound only if every
- * other sharing gives the same outcomes, so this class lists each pair of a row and another sharing once, to be checked.
+ * The sharings with which each state of a property has been reached. Equal states are one state whatever they share,
+ * because properties often share objects that never change. A row is computed with the first sharing of its state. That
+ * is sound only if every other sharing gives the same outcomes, so this class lists each pair of a row and another
+ * sharing once, to be checked.
  */
 export class KnownSharings {
   /** The caller removes the checks that it has made. */
@@ -43,7 +44,7 @@ export class KnownSharings {
     for (const sharing of this.#of(state).slice(1)) this.unchecked.push({ row, sharing });
   }
 
-  /** A state that no step has led to, such as an unborn process, shares nothing. */
+  /** A state that no step has led to shares nothing. */
   #of(state: number): readonly Sharing[] {
     if (!this.#sharings.has(state)) this.#sharings.set(state, tree);
     return this.#sharings.get(state)!;

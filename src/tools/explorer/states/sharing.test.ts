@@ -87,20 +87,14 @@ describe("two references to one object", () => {
     expect(explored({ init: joined, clients: [[push]], checked }).verdict).toBe("holds");
   });
 
-  it("add no states if the object never changes", () => {
-    const copy: Call = (s) => {
-      s.b = [...s.a];
-    };
-    const replace: Call = (s) => {
-      s.a = [1];
-    };
-    const checked = invariant<State>("S", "b is short.", ([s]) => s!.b.length < 2);
-    const sharing = explored({ clients: [[alias], [copy], [replace]], checked });
-    expect(sharing.verdict).toBe("holds");
-    expect(sharing).toEqual(explored({ clients: [[copy], [(s) => copy(s)], [replace]], checked }));
+  it("are one object for an invariant", () => {
+    const isApart = invariant<State>("A", "a is not b.", ([s]) => s!.a !== s!.b);
+    const isJoined = invariant<State>("J", "a is b.", ([s]) => s!.a === s!.b);
+    expect(explored({ clients: [[alias]], checked: isApart }).verdict).toBe("violated");
+    expect(explored({ init: joined, clients: [[push]], checked: isJoined }).verdict).toBe("holds");
   });
 
-  it("leave the verdict undecided, with their paths, if a step tells equal states apart", () => {
+  it("tell two equal states apart", () => {
     // Both clients write b in their first call, so the order of these calls decides what is shared.
     const pushLast: Call = (s) => void (s.a.length === 2 ? s.a.push(1) : undefined);
     const count = (s: State): number[] => [...s.a, 0];
@@ -112,19 +106,16 @@ describe("two references to one object", () => {
       s.a = count(s);
       s.b = [...s.a];
     };
-    const checked = invariant<State>("S", "b is short.", ([s]) => s!.b.length < 4);
+    const checked = invariant<State>("S", "b is short.", ([s]) => s!.b.length < 3);
     for (const isAliasFirst of [true, false]) {
       const clients = isAliasFirst ? [[aliasing, pushLast], [copying]] : [[copying, pushLast], [aliasing]];
-      expect(explored({ clients, checked })).toMatchObject({
-        verdict: "unknown",
-        clause: expect.stringMatching(/^in process 0, s\.a and s\.b are one object in some runs.*Store a copy/),
-      });
+      expect(explored({ clients, checked }).verdict).toBe("violated");
     }
   });
 
   it("are noticed if `settled` makes them and changes nothing else", () => {
     const settled: Call = (s) => void (s.a.length === 0 ? alias(s) : undefined);
-    expect(explored({ clients: [[idle, push]], settled }).verdict).not.toBe("holds");
+    expect(explored({ clients: [[idle, push]], settled }).verdict).toBe("violated");
   });
 
   it.each([

@@ -60,11 +60,8 @@ const replaceParts = (value: object, replace: (part: unknown, name: string) => u
   }
 };
 
-/** Two references to one object. The paths begin at the root with index `root`. */
-export interface SharedPart {
-  readonly root: number;
-  readonly paths: readonly [first: string, second: string];
-}
+/** The paths of two references to one object. */
+type SharedPart = readonly [first: string, second: string];
 
 /** Gives fresh copies of the roots the sharing of their originals, in place. Returns the references that it joined. */
 export const restoreSharing = (roots: readonly unknown[], sharing: Sharing): readonly SharedPart[] => {
@@ -72,17 +69,17 @@ export const restoreSharing = (roots: readonly unknown[], sharing: Sharing): rea
   const firstOf = new Map(sharing.split(",").map((pair) => pair.split(":").map(Number) as [number, number]));
   const met: { readonly value: object; readonly path: string }[] = [];
   const joined: SharedPart[] = [];
-  const visit = (value: unknown, root: number, path: string): unknown => {
+  const visit = (value: unknown, path: string): unknown => {
     if (!isObject(value) || joined.length === firstOf.size) return value;
     const at = firstOf.get(met.push({ value, path }) - 1);
     if (at === undefined) {
-      replaceParts(value, (part, name) => visit(part, root, path + name));
+      replaceParts(value, (part, name) => visit(part, path + name));
       return value;
     }
-    joined.push({ root, paths: [met[at]!.path, path] });
+    joined.push([met[at]!.path, path]);
     return met[at]!.value;
   };
-  for (const [root, value] of roots.entries()) visit(value, root, "s");
+  for (const root of roots) visit(root, "s");
   return joined;
 };
 

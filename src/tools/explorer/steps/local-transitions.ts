@@ -7,13 +7,11 @@ import { spendCrash, spendTimeout } from "../faults/budgets.ts";
 import type { Observed } from "../properties/monitor.ts";
 import type { Atoms } from "../states/atoms.ts";
 import { IntBuffer } from "../states/int-buffer.ts";
-import { KnownSharings } from "../states/known-sharings.ts";
 import type { CarriedMessage, Effect, NodeEvent, NodeImage } from "../states/node-image.ts";
 import { PairTable } from "../states/pair-table.ts";
-import type { Sharing } from "../states/sharing.ts";
 import { withoutIdleSettle } from "./idle-settle.ts";
 import { localEvents } from "./local-events.ts";
-import { sharingIn, sharingRefusalOf, withSharing } from "./local-sharings.ts";
+import { recordSharing, revive } from "./local-sharings.ts";
 import { NoClock, NodeStep, type StepOptions } from "./node-step.ts";
 import { observedIn } from "./observed-events.ts";
 import { messageErrorOf, stateErrorOf } from "./plain-data-errors.ts";
@@ -30,12 +28,6 @@ interface Outcome {
   readonly draws: readonly number[];
   readonly topActed?: boolean;
 }
-
-/** Equal for lists with the same results. Exceptions are numbered as they occur, so only their presence counts. */
-const resultsOf = (outcomes: readonly Omit<Outcome, "draws">[]): string =>
-  [...new Set(outcomes.map(({ to, observed, thrown, sends }) => `${to}/${observed}/${thrown > 0}/${sends.join()}`))]
-    .sort()
-    .join(" ");
 
 /** A step that has run. `state` is the atom of `before`. */
 interface TakenStep {
@@ -145,8 +137,6 @@ export class LocalTransitions {
   refusal: string | null = null;
   /** Set if a step has too many draws to enumerate. The search then stops, since each such step is expensive. */
   hasTooManyDraws = false;
-  /** Set if a step depends on whether two equal objects are one. The table then learns no more steps. */
-  dependsOnSharing = false;
   /** Set if a step was left out because of `exceedsWaitingCopies`. */
   hasBoundedCopies = false;
   /** How often the protocol's own code ran. */
@@ -156,7 +146,6 @@ export class LocalTransitions {
   readonly #effective = new Set<number>();
   readonly #actedOn = new Set<number>();
   readonly #memo = new PairTable();
-  readonly #sharings = new KnownSharings();
   readonly #views = new Map<number, readonly number[]>();
   readonly #options: StepOptions;
   readonly #scope: LocalScope;
@@ -180,13 +169,18 @@ export class LocalTransitions {
 
   /** The atom of a local state. */
   stateOf(image: NodeImage): number {
-    const id = this.atoms.idOf(`process ${image.node}`, image);
+    const id = this.atoms.idOf(`process ${image.node}`, recordSharing(image));
     put(this.stopped, id, image.life === "stopped" ? 1 : 0);
     this.anyStopped ||= image.life === "stopped";
     // Messages to a traitor stay in the network, where they represent its knowledge.
     const takesNothing = image.life === "traitor" || image.notices.length > 0;
     put(this.#acceptance, id, takesNothing ? isBusy : image.life === "up" ? 0 : isDown);
     return id;
+  }
+
+  /** A fresh copy of a local state, in which shared objects are shared again. */
+  imageOf(state: number): NodeImage {
+    return revive(this.atoms.valueOf(state) as NodeImage);
   }
 
   /** The atom of a local event. */
@@ -254,19 +248,13 @@ export class LocalTransitions {
   }
 
   #learn(state: number, event: number): number {
-    let found = this.dependsOnSharing ? [] : this.#outcomes(state, event, this.#sharings.firstOf(state));
+    const found = this.#outcomes(state, event);
     const row = this.rowFirst.length;
     this.rowFirst.push(this.to.length);
     this.rowCount.push(found.length);
     this.rowState.push(state);
     this.rowEvent.push(event);
     for (const outcome of found) this.#keep(state, outcome);
-    this.#sharings.addRow(state);
-    if (!this.#checkSharings()) {
-      // Without this step, no run reaches the sharing that failed. So a violation that the search finds is real.
-      found = [];
-      this.rowCount.data[row] = 0;
-    }
     const rowClass = this.#classOf(state, found);
     if (rowClass !== noOpRow && found.length > 0) this.#effective.add(event);
     if (found.some(({ topActed }) => topActed)) this.#actedOn.add(event);
@@ -274,32 +262,6 @@ export class LocalTransitions {
     // Offset by one row, because a `PairTable` cannot store 0.
     this.#memo.set(state, event, classified + (1 << classBits));
     return classified;
-  }
-
-  /** Whether every row has the same outcomes with every known sharing of its state. */
-  #checkSharings(): boolean {
-    const { unchecked } = this.#sharings;
-    while (unchecked.length > 0 && !this.dependsOnSharing) {
-      const { row, sharing } = unchecked.pop()!;
-      const state = this.rowState.at(row);
-      if (resultsOf(this.#outcomes(state, this.rowEvent.at(row), sharing)) === resultsOf(this.#storedIn(row))) continue;
-      const copy = (): NodeImage => this.atoms.valueOf(state) as NodeImage;
-      this.refusal = sharingRefusalOf(copy, this.#sharings.firstOf(state), sharing);
-      this.dependsOnSharing = true;
-    }
-    return !this.dependsOnSharing;
-  }
-
-  #storedIn(row: number): readonly Omit<Outcome, "draws">[] {
-    return Array.from({ length: this.rowCount.at(row) }, (_, index) => {
-      const at = this.rowFirst.at(row) + index;
-      return {
-        to: this.to.at(at),
-        observed: this.observed.at(at),
-        thrown: this.thrown.at(at),
-        sends: this.#sentIn(at),
-      };
-    });
   }
 
   #sentIn(outcome: number): number[] {
@@ -348,7 +310,7 @@ export class LocalTransitions {
       this.packed.push(value);
   }
 
-  #outcomes(state: number, event: number, sharing: Sharing): readonly Outcome[] {
+  #outcomes(state: number, event: number): readonly Outcome[] {
     const isMessage = event < this.receiver.length && this.receiver.at(event) > 0;
     const value = this.atoms.valueOf(event);
     const happening: NodeEvent = isMessage
@@ -366,7 +328,7 @@ export class LocalTransitions {
       alternativesMax = Math.max(alternativesMax, alternatives);
     });
     do {
-      const outcome = this.#outcome(state, sharing, happening, choices);
+      const outcome = this.#outcome(state, happening, choices);
       runs++;
       // One large draw, such as a random id, shows in the first run.
       if (Math.max(runs, alternativesMax) > drawsMax) {
@@ -382,26 +344,19 @@ export class LocalTransitions {
     return [...found.values()];
   }
 
-  #outcome(
-    state: number,
-    sharing: Sharing,
-    event: NodeEvent,
-    choices: Choices,
-  ): Omit<Outcome, "draws"> | "beyond" | null {
-    const before = withSharing(this.atoms.valueOf(state) as NodeImage, sharing);
+  #outcome(state: number, event: NodeEvent, choices: Choices): Omit<Outcome, "draws"> | "beyond" | null {
+    const before = this.imageOf(state);
     const step = new NodeStep(this.#options, before, choices);
     this.calls++;
     try {
-      const { image: after, settled } = withoutIdleSettle(this.#options, step.run(event));
+      const after = withoutIdleSettle(this.#options, step.run(event));
       if (!this.#scope.isWithin(after)) return "beyond";
       const mayRepeat = event.kind === "deliver" && this.#options.repeats;
-      if (mayRepeat && exceedsWaitingCopies(() => this.atoms.valueOf(state) as NodeImage, after)) {
+      if (mayRepeat && exceedsWaitingCopies(() => this.imageOf(state), after)) {
         this.hasBoundedCopies = true;
         return "beyond";
       }
       const stored = this.store({ state, before, event, after, effects: step.effects });
-      this.#sharings.reach(stored.to, sharingIn(after));
-      if (settled !== undefined) this.#sharings.reach(stored.to, sharingIn(settled));
       return { ...stored, thrown: 0, topActed: step.topActed };
     } catch (thrown) {
       if (thrown instanceof NoClock) {
@@ -448,7 +403,7 @@ export class LocalTransitions {
     if (views === null) return [];
     let known = this.#views.get(state);
     if (known === undefined) {
-      known = views.of(this.atoms.valueOf(state) as NodeImage);
+      known = views.of(this.imageOf(state));
       this.#views.set(state, known);
     }
     return known;

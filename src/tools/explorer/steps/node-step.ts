@@ -175,7 +175,7 @@ export class NodeStep {
       self: node,
       nodes: this.#options.memberships[node]!.knows,
       incarnation,
-      disk: seen,
+      disk: frozen(seen),
       gate: this.#gate,
       freeze: true,
     });
@@ -383,6 +383,15 @@ const relative = (volatile: Volatile, synced: number): Volatile => ({
   positions: volatile.positions.map(([record, log]) => [Math.max(0, record - synced), Math.max(0, log - synced)]),
   issued: volatile.issued - synced,
 });
+
+/** A written value is frozen, as in a run. Otherwise a change in place would pass for a durable write. */
+const frozen = (disk: DiskImage): DiskImage => {
+  for (const { records, logs } of disk.values()) {
+    for (const value of records.values()) freeze(value);
+    for (const { entries } of logs.values()) for (const entry of entries) freeze(entry);
+  }
+  return disk;
+};
 
 const carriedOf = ({ from, to, channel, keys, body }: Message): CarriedMessage => ({ from, to, channel, keys, body });
 

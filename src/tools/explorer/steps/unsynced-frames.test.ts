@@ -203,6 +203,29 @@ describe("a process that only sends messages", () => {
 it("indications that duplicates cause wait for a disk at most twice, and the verdict says so", () => {
   const protocol: Protocol = { calls: [ask], deliver: (io, _word, s) => writesAndSays("again")(io, s) };
   expect(search(protocol, never).verdicts).toMatchObject([
-    { verdict: "holds", notTried: expect.stringContaining("more than 2 equal indications") },
+    { verdict: "holds", notTried: expect.stringContaining("while 2 equal ones wait") },
   ]);
+});
+
+it("one delivery may cause any number of equal indications", () => {
+  const deliver: Protocol["deliver"] = (io) => {
+    io.disk.x.set(1);
+    for (let item = 0; item < 3; item++) io.up.said("rejected");
+  };
+  expect(occurs({ calls: [ask], start: (io) => io.disk.x.set(1), deliver }, /rejected/)).toBe(true);
+});
+
+it("a change in place to what a disk holds is a violation, as in a run", () => {
+  const calls: readonly Handler[] = [
+    (io) => io.disk.x.set([0] as never),
+    (io) => void (io.disk.x.value as unknown as number[]).push(1),
+  ];
+  expect(search({ calls }, never, { crashesMax: 0 }).verdicts).toContainEqual(
+    expect.objectContaining({ verdict: "violated", clause: expect.stringContaining("throws") }),
+  );
+});
+
+it("the bounds say that a step is never cut short by a crash", () => {
+  expect(search({ calls: [ask] }, never).bounds).toContain("no crash within a step");
+  expect(search({ calls: [ask] }, never, { crashesMax: 0 }).bounds).not.toContain("no crash within a step");
 });

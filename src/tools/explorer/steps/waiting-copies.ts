@@ -6,14 +6,12 @@ import type { NodeImage } from "../states/node-image.ts";
 
 const copiesMax = 2;
 
-export const waitingCopiesText: string = `runs in which duplicates make more than ${copiesMax} equal indications or notices wait for one disk`;
+export const waitingCopiesText: string = `deliveries that change no state and repeat an indication or notice while ${copiesMax} equal ones wait for the disk`;
 
 const observableIn = ({ held }: NodeImage) => held.flatMap(({ output }) => (output.kind === "message" ? [] : output));
 
-const copiesIn = (image: NodeImage): number => {
-  const outputs = observableIn(image);
-  return Math.max(0, ...outputs.map((one) => outputs.filter((other) => equal(one, other)).length));
-};
+const copiesOf = (output: unknown, outputs: readonly unknown[]): number =>
+  outputs.filter((other) => equal(output, other)).length;
 
 /** What the modules of a process can read. */
 const contentOf = ({ volatile, durable, frames }: NodeImage): unknown => {
@@ -22,9 +20,17 @@ const contentOf = ({ volatile, durable, frames }: NodeImage): unknown => {
   return [(volatile as VolatileImage).states, disk];
 };
 
-/** Whether a delivery has changed no state, and has made too many equal outputs wait. `before` is only read if needed. */
+/**
+ * Whether a delivery has changed no state, and has repeated an output of which `copiesMax` were waiting before it. A sync
+ * always ends that wait, so no delivery is left out for good. `before` is only read if needed.
+ */
 export const exceedsWaitingCopies = (before: () => NodeImage, after: NodeImage): boolean => {
-  if (after.held.length <= copiesMax || copiesIn(after) <= copiesMax) return false;
+  const outputs = observableIn(after);
+  const piled = outputs.filter((output) => copiesOf(output, outputs) > copiesMax);
+  if (piled.length === 0) return false;
   const earlier = before();
-  return observableIn(after).length > observableIn(earlier).length && equal(contentOf(earlier), contentOf(after));
+  const waited = observableIn(earlier);
+  const isRepeated = (output: unknown): boolean =>
+    copiesOf(output, waited) >= copiesMax && copiesOf(output, outputs) > copiesOf(output, waited);
+  return piled.some(isRepeated) && equal(contentOf(earlier), contentOf(after));
 };

@@ -36,6 +36,10 @@ export const shapedSource = (seed: number, shape: Shape): RunSource => ({
   edits: [harshEdit, shapeEdit(shape)],
 });
 
+/** Whether an edit chooses the kind of run. A search makes such edits, and shrinking makes the others. */
+export const isSearchEdit = (edit: Edit): boolean =>
+  isHarshEdit(edit) || isByRoundEdit(edit) || isShapeEdit(edit) || isTinyLimitsEdit(edit);
+
 /** The source of the run that a search made, given the edits of its shrunk counterexample. */
 export const unshrunkSource = (seed: number, edits: readonly Edit[]): RunSource => {
   const ofKind = edits.filter((edit) => isByRoundEdit(edit) || isShapeEdit(edit));
