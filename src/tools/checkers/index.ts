@@ -8,7 +8,11 @@ export * from "./consistency/session-guarantees.ts";
 export * from "./consistency/set-interval.ts";
 export type { SessionKnowledge } from "./consistency/version-knowledge.ts";
 export * from "./history.ts";
-export * from "./linearizability/linearizability.ts";
+export {
+  type CheckLimits,
+  checkLinearizability,
+  type LinearizabilityVerdict,
+} from "./linearizability/linearizability.ts";
 export type { Culprit } from "./linearizability/linearizability-culprit.ts";
 export type {
   Contradiction,

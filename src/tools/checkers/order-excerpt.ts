@@ -47,16 +47,50 @@ export const finalStateOf = <State, Input, Output>(
   return finalStates.get(order) as State;
 };
 
-/** Spares `finalStateOf` the replay of an order that the caller has just replayed. */
-export const rememberFinalState = (order: Order<unknown, unknown>, state: unknown): void => {
-  finalStates.set(order, state);
-};
-
 /** Whether an operation may change the state. */
 export const isUpdate = <Input, Output>(
   { readOnly }: Pick<Specification<unknown, Input, Output>, "readOnly">,
   { input, output, returnedAt }: Operation<Input, Output>,
 ): boolean => readOnly?.(input, returnedAt === undefined ? undefined : output) !== true;
+
+/**
+ * Whether an operation only reports a state. If that state is not known yet, such as a bank's balances before the first
+ * read, the answer changes it, so `readOnly` cannot say this. But the same call without its answer changes nothing.
+ */
+export const isQueryIn = <State, Input, Output>(
+  specification: Specification<State, Input, Output>,
+  state: State,
+  operation: Operation<Input, Output>,
+): boolean => {
+  if (!isUpdate(specification, operation)) return true;
+  if (operation.returnedAt === undefined || operation.output === undefined) return false;
+  const unanswered = specification.step(state, operation.input, undefined);
+  return unanswered !== illegal && equalContent(unanswered, state);
+};
+
+/** An operation of a legal order, and the states around it. */
+export interface Change<State, Input, Output> {
+  readonly operation: Operation<Input, Output>;
+  readonly before: State;
+  readonly after: State;
+  /** The operation is not an update, but a query that reveals a state which was unknown before. */
+  readonly isRevealing: boolean;
+}
+
+/** Replays a legal order from the initial state, and yields its updates and its revealing queries. */
+export function* changesOf<State, Input, Output>(
+  specification: Specification<State, Input, Output>,
+  order: Order<Input, Output>,
+): Generator<Change<State, Input, Output>> {
+  let before = specification.init();
+  for (const operation of order.filter((one) => isUpdate(specification, one))) {
+    const after = stateAfter(specification, before, [operation]);
+    const isQuery = isQueryIn(specification, before, operation);
+    if (!isQuery || !equalContent(before, after)) yield { operation, before, after, isRevealing: isQuery };
+    before = after;
+  }
+  finalStates.set(order, before);
+}
 
 const leadsTo = <State, Input, Output>(
   specification: Specification<State, Input, Output>,
@@ -114,9 +148,10 @@ export const excerptOfOrder = <State, Input, Output>(
   };
   const end = reachesEnd ? whole.length : 1 + whole.findLastIndex((operation) => shown.has(operation));
   for (const operation of whole.slice(0, end)) {
+    const before = state;
     state = stateAfter(specification, state, [operation]);
     if (shown.has(operation)) show([operation]);
-    else if (isUpdate(specification, operation)) skipped.push(operation);
+    else if (!isQueryIn(specification, before, operation) || !equalContent(before, state)) skipped.push(operation);
   }
   if (reachesEnd) show([]);
   return { order, after };

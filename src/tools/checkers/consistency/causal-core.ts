@@ -1,11 +1,12 @@
 /*
  * A sequentially consistent history is causally consistent. If values are written once, the causal check can drop a
  * write together with its reads. So it finds a few operations where the search for an order must keep every write.
+ * It also takes polynomial time, where that search may never end.
  */
 
 import { type History, HistoryError, type Operation } from "../history.ts";
 import type { RegisterView } from "../specifications/register-view.ts";
-import { checkCausalConsistency } from "./causal-consistency.ts";
+import { type CausalLimits, checkCausalConsistency } from "./causal-consistency.ts";
 import type { ReadWriteHistory, ReadWriteInput } from "./reads-from.ts";
 
 /** Operations that violate causal memory, whatever the others did. */
@@ -32,11 +33,11 @@ const isReadOrWrite = <Input, Output>(
 export const causalCoreOf = <Input, Output>(
   history: History<Input, Output>,
   register: RegisterView<Input, Output> | undefined,
-  expired: () => boolean,
+  limits: CausalLimits,
 ): CausalCore<Input, Output> | undefined => {
   if (register === undefined || !history.every((operation) => isReadOrWrite(register, operation))) return undefined;
   try {
-    const result = checkCausalConsistency(history as ReadWriteHistory, { initial: register.initial, expired });
+    const result = checkCausalConsistency(history as ReadWriteHistory, { ...limits, initial: register.initial });
     return result.verdict === "violated" ? (result.culprit as CausalCore<Input, Output>) : undefined;
   } catch (thrown) {
     // A value is written twice.

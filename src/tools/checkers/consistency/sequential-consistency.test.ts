@@ -9,6 +9,7 @@ import type { Specification } from "../specifications/specification.ts";
 import { assertSame } from "../test-support/assert-same.ts";
 import { hasLegalOrder, inProgramOrder, isLegalOrder } from "../test-support/brute-force.ts";
 import { type HistoryShape, randomHistory } from "../test-support/random-histories.ts";
+import { causalCoreOf } from "./causal-core.ts";
 import { checkSequentialConsistency } from "./sequential-consistency.ts";
 
 const store = keyValue<number>(0);
@@ -92,6 +93,15 @@ describe("sequential consistency of known histories", () => {
     expect(() => checkSequentialConsistency(history, store)).toThrow("process 0 has two overlapping operations at 3");
   });
 
+  it("a violation of causal memory is found although the search for an order would not end", () => {
+    const noise = Array.from({ length: 300 }, (_, at) => put(1 + (at % 10), `${at % 2}`, at + 1, 10 * at));
+    const stale = [put(0, "x", 1, 0), put(0, "x", 2, 10), get(0, "x", 1, 20)];
+    expect(checkSequentialConsistency([...noise, ...stale], store, { stepsMax: 20_000 })).toMatchObject({
+      verdict: "violated",
+      culprit: { operations: stale, best: { order: [] }, sentence: expect.stringContaining("is stale") },
+    });
+  });
+
   it("is unknown if the step limit is exceeded", () => {
     const history = Array.from({ length: 16 }, (_, process) => put(process, `${process}`, 1, 0)).concat(
       Array.from({ length: 16 }, (_, process) => get(process, `${(process + 1) % 16}`, 0, 10)),
@@ -141,6 +151,26 @@ describe("checkSequentialConsistency agrees with brute force", () => {
     expect(seen.holds).toBeGreaterThan(runs / 3);
     expect(seen.violated).toBeGreaterThan(runs / 6);
     expect(seen.onlySequential).toBeGreaterThan(runs / 40);
+  });
+
+  it("where the causal check finds a violation", () => {
+    let violations = 0;
+    for (const seed of fixedAndFreshSeeds(runsOf(150, 3_000))) {
+      let written = 0;
+      const history = randomHistory<unknown, StoreInput, number | string | boolean | null>(seed, store, {
+        input: (draw) => ({
+          key: "xy"[draw(2)]!,
+          ...(draw(2) === 0 ? { kind: "get" } : { kind: "put", value: ++written }),
+        }),
+        output: (draw, { kind }) => (kind === "get" ? draw(written + 1) : undefined),
+        ...shapes[seed % shapes.length]!,
+      });
+      const core = causalCoreOf(history, store.register, {});
+      if (core === undefined) continue;
+      violations++;
+      assertSame(hasLegalOrder(history, store, inProgramOrder), false, () => `seed ${seed}`);
+    }
+    expect(violations).toBeGreaterThan(10);
   });
 
   it("on a queue and on a register", () => {

@@ -20,7 +20,8 @@ export interface SequentialCulprit<State, Input, Output> {
   readonly minimal: boolean;
   /**
    * A legal order of some of `operations`, from the initial state to the state `after`. It is a part of a longest legal
-   * order of the whole history on their keys, and each operation leaves the same state in both.
+   * order of the whole history on their keys, and each operation leaves the same state in both. Empty, like `blocked`,
+   * if the history violates causal memory and the search for that order was not finished.
    */
   readonly best: { readonly order: readonly Operation<Input, Output>[]; readonly after: State };
   /** Of `operations`, the next one of each process that `best.order` leaves unfinished. None is legal in the state `after`. */
@@ -75,10 +76,17 @@ class Check<State, Input, Output> {
     const whole = this.#whole();
     const prepared = this.#prepare(whole);
     const { search, indices } = prepared;
+    const { operations } = this.#order;
+    const { register } = this.#specification;
     let isTimedOut = false;
     const bytes = (): number => search.bytes + this.#transitions.bytes;
     while (search.result === "open" && search.steps < stepsMax && bytes() <= bytesMax && !isTimedOut) {
+      const isFirstTurn = search.steps === 0;
       search.run(Math.min(turnSteps, stepsMax - search.steps));
+      // Most histories that hold are decided in the first turn, and need no causal check.
+      const limits = { workMax: stepsMax, bytesMax, expired };
+      const causal = isFirstTurn && search.result === "open" ? causalCoreOf(operations, register, limits) : undefined;
+      if (causal !== undefined) return { verdict: "violated", culprit: this.#unordered(causal), steps: search.steps };
       isTimedOut = expired();
     }
     const { steps } = search;
@@ -93,9 +101,8 @@ class Check<State, Input, Output> {
       return { verdict: "holds", witness, steps };
     }
     this.#attemptSteps = explainStepsMax ?? Math.max(explainStepsMin, 2 * steps);
-    const { operations } = this.#order;
     const isShrunk = operations.length > smallMax && explainStepsMax !== 0;
-    const causal = isShrunk ? causalCoreOf(operations, this.#specification.register, expired) : undefined;
+    const causal = isShrunk ? causalCoreOf(operations, register, { expired }) : undefined;
     const culprit = causal === undefined ? this.#culprit(whole) : this.#causalCulprit(prepared, causal);
     return { verdict: "violated", culprit, steps };
   }
@@ -160,12 +167,24 @@ class Check<State, Input, Output> {
     return { ...culprit, sentence };
   }
 
+  /** A violation of causal memory as a counterexample, without the order that only a finished search can give. */
+  #unordered({ operations, minimal, sentence }: CausalCore<Input, Output>): SequentialCulprit<State, Input, Output> {
+    const best = { order: [], after: this.#specification.init() };
+    return {
+      operations,
+      minimal,
+      best,
+      blocked: [],
+      sentence: `no legal order respects program order, because ${sentence}`,
+    };
+  }
+
   #causalCulprit(
     whole: PreparedSearch<State, Input, Output>,
-    { operations, minimal, sentence: cause }: CausalCore<Input, Output>,
+    causal: CausalCore<Input, Output>,
   ): SequentialCulprit<State, Input, Output> {
     const specification = this.#specification;
-    const sentence = `no legal order respects program order, because ${cause}`;
+    const { operations, minimal, sentence } = this.#unordered(causal);
     const order = whole.search.longest().order.map((at) => this.#order.operations[whole.indices[at]!]!);
     const best = excerptOfOrder(specification, specification.init(), order, new Set(operations));
     const placed = new Set(best.order);

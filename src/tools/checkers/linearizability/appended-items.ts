@@ -11,15 +11,27 @@ export const itemsOfList = (list: readonly unknown[]): HasItem => {
   return (item) => items.idOf(item) < size;
 };
 
-/** The items that occur in any split of `text` that begins at one of `starts`. Undefined if no split reaches its end. */
+/** The appended items among some updates. */
+const appendedBy = (updates: readonly (RegisterAccess | undefined)[]): readonly unknown[] =>
+  updates.flatMap((access) => (access?.kind === "append" ? [access.item] : []));
+
+/** The values that appends may extend. */
+const basesOf = (initial: unknown, updates: readonly (RegisterAccess | undefined)[]): readonly unknown[] => [
+  initial,
+  ...updates.flatMap((access) => (access?.kind === "write" || access?.kind === "update" ? [access.value] : [])),
+];
+
+/** The items that occur in any split of `text` into a base and appended items. Undefined if there is no split. */
 const itemsInSplits = (
   text: string,
-  starts: readonly number[],
-  items: ReadonlySet<string>,
+  initial: unknown,
+  updates: readonly (RegisterAccess | undefined)[],
 ): Set<string> | undefined => {
+  const items = new Set(appendedBy(updates).map((item) => `${item}`));
   const lengths = [...new Set([...items].map(({ length }) => length))];
   const isBoundary = new Uint8Array(text.length + 1);
-  for (const start of starts) isBoundary[start] = 1;
+  for (const base of ["", ...basesOf(initial, updates)])
+    if (typeof base === "string" && text.startsWith(base)) isBoundary[base.length] = 1;
   const found = new Set<string>();
   for (let at = 0; at <= text.length; at++) {
     if (isBoundary[at] === 0) continue;
@@ -42,13 +54,20 @@ export const itemsOfString = (
   initial: unknown,
   updates: readonly (RegisterAccess | undefined)[],
 ): HasItem => {
-  const items = updates.flatMap((access) => (access?.kind === "append" ? `${access.item}` : []));
-  const bases = updates.flatMap((access) =>
-    access?.kind === "write" || access?.kind === "update" ? [access.value] : [],
-  );
-  const starts = [initial, ...bases].flatMap((base) =>
-    typeof base === "string" && text.startsWith(base) ? base.length : [],
-  );
-  const found = itemsInSplits(text, [0, ...starts], new Set(items));
+  const found = itemsInSplits(text, initial, updates);
   return (item) => found?.has(`${item}`) ?? text.includes(`${item}`);
+};
+
+/** Whether a string or a list can only have come about with `append`, which is one of `updates`. */
+export const needsAppend = (
+  answer: string | readonly unknown[],
+  initial: unknown,
+  updates: readonly (RegisterAccess | undefined)[],
+  append: number,
+): boolean => {
+  const others = updates.toSpliced(append, 1);
+  if (typeof answer === "string")
+    return itemsInSplits(answer, initial, updates) !== undefined && !itemsInSplits(answer, initial, others);
+  const [item] = appendedBy([updates[append]]);
+  return itemsOfList(answer)(item) && !itemsOfList([...basesOf(initial, others).flat(), ...appendedBy(others)])(item);
 };

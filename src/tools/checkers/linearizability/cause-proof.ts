@@ -104,7 +104,8 @@ const lostProof = <State, Input, Output>(
     return access?.kind !== "append" && mayStart(access, appends, order.operations[misfit]!.output);
   };
   const rivals = updates.filter(mayUndo);
-  return rivals.some(isLate) ? undefined : { needed: [update, witness], rivals };
+  const successors = lost.successor === undefined ? [] : [numberOf(lost.successor.update)];
+  return rivals.some(isLate) ? undefined : { needed: [update, witness, ...successors], rivals };
 };
 
 /** Undefined if the times of the operations alone don't prove that the cause is a violation. */

@@ -3,6 +3,7 @@ import { type EndpointOrder, never } from "../endpoint-order.ts";
 import type { Core } from "../failing-core.ts";
 import type { Specification } from "../specifications/specification.ts";
 import type { AppendSearch } from "./append-search.ts";
+import type { Locate } from "./culprit-sentence.ts";
 import { Linearization, type LongestLinearization } from "./linearization.ts";
 import { RegisterPart, type RegisterViolation } from "./register-part.ts";
 import type { Transitions } from "./transitions.ts";
@@ -25,6 +26,7 @@ export interface Violation<State, Input, Output> {
   /** The step budget for shrinking. */
   readonly stepsMax: number;
   readonly expired: () => boolean;
+  readonly locate: Locate<Input, Output>;
 }
 
 /** The fraction of the budget that one check of a core may use. */

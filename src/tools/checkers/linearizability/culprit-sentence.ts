@@ -1,7 +1,8 @@
 import { describe } from "../../../model/plain/plain.ts";
+import { counted } from "../../../model/text/numbers.ts";
 import { fieldsOf } from "../../trace/view/envelopes.ts";
 import type { Operation } from "../history.ts";
-import { finalStateOf, isUpdate, stepOf } from "../order-excerpt.ts";
+import { changesOf, finalStateOf, stepOf } from "../order-excerpt.ts";
 import { outputDifference } from "../output-difference.ts";
 import { processText } from "../process-text.ts";
 import { describeOperation, illegal, type Specification } from "../specifications/specification.ts";
@@ -10,14 +11,13 @@ import type { LostUpdate, MisfitCause, StaleAnswer } from "./misfit-cause.ts";
 
 type Operations<Input, Output> = readonly Operation<Input, Output>[];
 
-/** The operation that cannot be linearized, and a legal order of the history before it. */
-interface Failure<Input, Output> {
-  readonly misfit: Operation<Input, Output>;
-  readonly longestPrefix: Operations<Input, Output>;
-}
+/** Says where to find an operation in its history, such as `line 39`. */
+export type Locate<Input, Output> = (operation: Operation<Input, Output>) => string;
 
 /** The fields of a `Culprit` that its sentence describes. */
-interface Shown<State, Input, Output> extends Failure<Input, Output> {
+interface Shown<State, Input, Output> {
+  readonly misfit: Operation<Input, Output>;
+  readonly longestPrefix: Operations<Input, Output>;
   readonly operations: Operations<Input, Output>;
   readonly before: readonly State[];
   readonly earlier?: Operations<Input, Output>;
@@ -92,25 +92,59 @@ export const setAnswerText = <State, Input, Output>(
   return describeOperation(specification, misfit).replace(describe(output), () => excerpt);
 };
 
-/** Describes the operation that cannot be linearized. */
-export const misfitText = <State, Input, Output>(
-  specification: Specification<State, Input, Output>,
-  { misfit, longestPrefix }: Failure<Input, Output>,
-): string =>
-  longestPrefix.length === 0 || !isLong(misfit.output)
-    ? describeOperation(specification, misfit)
-    : illegalOperationText(specification, finalStateOf(specification, longestPrefix), misfit);
+/** Describes an operation, and adds its place if one of the `shown` operations has the same call and process. */
+export const distinctText = <Input, Output>(
+  specification: Pick<Specification<unknown, Input, Output>, "describe">,
+  operation: Operation<Input, Output>,
+  shown: Operations<Input, Output>,
+  locate: Locate<Input, Output>,
+): string => {
+  const text = describeOperation(specification, operation);
+  const hasTwin = shown.some(
+    (one) => one !== operation && one.process === operation.process && describeOperation(specification, one) === text,
+  );
+  return `${text} of ${processText(operation.process)}${hasTwin ? ` (${locate(operation)})` : ""}`;
+};
 
-/** Puts a counterexample into one sentence. Every state and order in it belongs to `longestPrefix`. */
+/** Describes the operation that cannot be linearized. A long answer is cut around its fault. */
+const misfitText = <State, Input, Output>(
+  specification: Specification<State, Input, Output>,
+  { misfit, longestPrefix }: Shown<State, Input, Output>,
+  cause: MisfitCause<Input, Output> | undefined,
+): string => {
+  const { output } = misfit;
+  const text = describeOperation(specification, misfit);
+  if (!isLong(output)) return text;
+  if (cause?.kind === "lost" && (typeof output === "string" || Array.isArray(output)))
+    return text.replace(describe(output), () => excerptOf(output, output.slice(0, cause.place)));
+  if (longestPrefix.length === 0) return text;
+  return illegalOperationText(specification, finalStateOf(specification, longestPrefix), misfit);
+};
+
+/**
+ * Puts a counterexample into one sentence. Every state and order in it belongs to `longestPrefix`, and every operation
+ * that it names is one of `operations`.
+ */
 export class CulpritSentence<State, Input, Output> {
+  readonly misfitText: string;
   readonly #specification: Specification<State, Input, Output>;
   readonly #shown: Shown<State, Input, Output>;
+  readonly #cause: MisfitCause<Input, Output> | undefined;
+  readonly #locate: Locate<Input, Output>;
   readonly #subject: string;
 
-  constructor(specification: Specification<State, Input, Output>, shown: Shown<State, Input, Output>) {
+  constructor(
+    specification: Specification<State, Input, Output>,
+    shown: Shown<State, Input, Output>,
+    cause: MisfitCause<Input, Output> | undefined,
+    locate: Locate<Input, Output>,
+  ) {
     this.#specification = specification;
     this.#shown = shown;
-    this.#subject = `${misfitText(specification, shown)} of ${processText(shown.misfit.process)}`;
+    this.#cause = cause;
+    this.#locate = locate;
+    this.misfitText = misfitText(specification, shown, cause);
+    this.#subject = `${this.misfitText} of ${processText(shown.misfit.process)}`;
   }
 
   /** For a counterexample that is known without a legal order of the history before it. */
@@ -118,7 +152,8 @@ export class CulpritSentence<State, Input, Output> {
     return `${this.#subject} fits into no order of these operations, whatever the others did`;
   }
 
-  text(cause: MisfitCause<Input, Output> | undefined): string {
+  text(): string {
+    const cause = this.#cause;
     if (cause?.kind === "lost") return this.#lost(cause);
     return this.#wrongPart(cause) ?? (cause === undefined ? undefined : this.#stale(cause)) ?? this.#lastState();
   }
@@ -128,15 +163,17 @@ export class CulpritSentence<State, Input, Output> {
   }
 
   #withProcess(operation: Operation<Input, Output>): string {
-    return `${this.#named(operation)} of ${processText(operation.process)}`;
+    return distinctText(this.#specification, operation, this.#shown.operations, this.#locate);
   }
 
   #updates(): Operations<Input, Output> {
-    return this.#shown.longestPrefix.filter((operation) => isUpdate(this.#specification, operation));
+    return Array.from(changesOf(this.#specification, this.#shown.longestPrefix), ({ operation }) => operation);
   }
 
-  #lost({ update, item, isRemoval, witness }: LostUpdate<Input, Output>): string {
+  #lost({ update, item, isRemoval, witness, successor }: LostUpdate<Input, Output>): string {
     const fault = `${this.#subject} ${isRemoval ? "still has" : "lacks"} ${describe(item)}`;
+    if (successor !== undefined)
+      return `${fault}, although it has ${describe(successor.item)}, and ${this.#withProcess(update)} had returned before ${this.#withProcess(successor.update)} was called`;
     if (witness === update) return `${fault}, although ${this.#withProcess(update)} had returned before it was called`;
     return `${fault}, although an earlier read of ${processText(witness.process)} had already seen ${this.#withProcess(update)}`;
   }
@@ -144,15 +181,17 @@ export class CulpritSentence<State, Input, Output> {
   /** Says where an output with fields, or a long one, is wrong. The state of the object explains other outputs better. */
   #wrongPart(stale: StaleAnswer<Input, Output> | undefined): string | undefined {
     const specification = this.#specification;
-    const { misfit, longestPrefix } = this.#shown;
+    const { misfit, longestPrefix, operations } = this.#shown;
     const hasFields = fieldsOf(misfit.output) !== undefined;
     if (!hasFields && (stale !== undefined || !isLong(misfit.output))) return undefined;
     const due = dueOutput(specification, finalStateOf(specification, longestPrefix), misfit);
     if (due === undefined) return undefined;
     const called = ({ input }: Operation<Input, Output>): string => describeOperation(specification, { input });
     const updates = this.#updates();
-    const when =
-      updates.length === 0 ? "in the initial state" : `after ${orderText(updates, called, listedUpdatesMax)}`;
+    const latest = updates.slice(-listedUpdatesMax);
+    const listed = latest.length - 1 - latest.findLastIndex((update) => !operations.includes(update));
+    const way = listed === 0 ? counted(updates.length, "update") : orderText(updates, called, listed);
+    const when = updates.length === 0 ? "in the initial state" : `after ${way}`;
     if (!hasFields)
       return `${this.#subject} fits into no order: at best, ${when}, the answer is ${excerptOf(due, misfit.output)}`;
     const difference = outputDifference(misfit.output, due);
@@ -160,24 +199,17 @@ export class CulpritSentence<State, Input, Output> {
     return `the answer to ${called(misfit)} of ${processText(misfit.process)} fits into no order: ${difference}. At best, the ${specification.name} executes it ${when}`;
   }
 
-  /** Undefined if the shown order ends with the latest update, and so tells the whole story. */
+  /** Undefined if the counterexample lacks the updates to name, or if its order tells the whole story. */
   #stale({ source, later }: StaleAnswer<Input, Output>): string | undefined {
-    const { best } = this.#shown;
-    const isShown = new Set(best.order);
-    const isSourceShown = source === undefined ? this.#shown.earlier === undefined : isShown.has(source);
-    const isRead = !isUpdate(this.#specification, this.#shown.misfit);
-    const isListed = isShown.has(later.at(-1)!) && later.length <= listedOperationsMax;
-    if (isListed && (isSourceShown || !isRead)) return undefined;
-    const at =
-      isSourceShown || !isRead
-        ? Math.max(
-            0,
-            later.findIndex((update) => isShown.has(update)),
-          )
-        : 0;
+    const { operations, best, earlier } = this.#shown;
+    const isShown = new Set(operations);
+    const replacer = later.find((update) => isShown.has(update));
+    if (replacer === undefined || (source !== undefined && !isShown.has(source))) return undefined;
+    const hasSource = source === undefined ? earlier === undefined : best.order.includes(source);
+    if (hasSource && best.order.includes(later.at(-1)!) && later.length <= listedOperationsMax) return undefined;
     const since = source === undefined ? "initially" : `after ${this.#withProcess(source)}`;
-    const others = at === later.length - 1 ? "" : " or any later update";
-    return `${this.#subject} fits into no order: at best, it is possible ${since}, but not after ${this.#withProcess(later[at]!)}${others}`;
+    const others = replacer === later.at(-1) ? "" : " or any later update";
+    return `${this.#subject} fits into no order: at best, it is possible ${since}, but not after ${this.#withProcess(replacer)}${others}`;
   }
 
   #lastState(): string {

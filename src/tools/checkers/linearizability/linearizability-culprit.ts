@@ -61,6 +61,9 @@ export interface Culprit<State, Input, Output> {
   readonly sentence: string;
 }
 
+/** A culprit with the text of its misfit, as the sentence has it. The culprit of a monitor has none. */
+export type WordedCulprit<State, Input, Output> = Culprit<State, Input, Output> & { readonly misfitText?: string };
+
 /** A core without the beginning of the history. It starts at the rank `cut`, which is 0 if nothing is cut off. */
 interface Suffix {
   readonly core: Core;
@@ -73,7 +76,7 @@ type Unworded<State, Input, Output> = Omit<Culprit<State, Input, Output>, "sente
 const smallMax = 24;
 /** `AppendSearch` shrinks a history of at most this many operations whole. */
 const appendsUncutMax = 256;
-/** A long history is cut this many operations before the misfit. The first distance that works is taken. */
+/** A long history is cut this many operations before the misfit, or before its cause. The first distance that works is taken. */
 const cutDistances = [0, 1, 8, 64];
 /** If more updates than this only lead up to a counterexample, it starts with the state after them. */
 const leadInMax = 4;
@@ -122,28 +125,30 @@ class CulpritShrinker<State, Input, Output> {
     const { required, optional } = this.#search.whole;
     if (!required.every((member) => placed.has(member) !== (member === misfit))) return;
     this.#prefix = this.#all(longest.order);
-    const precedes = (member: number): boolean => order.returned[member]! < order.invoked[misfit]!;
-    const preceding = new Set(this.#all(required.filter(precedes)));
-    const called = this.#all([...required, ...optional]);
-    const failed = { specification: this.#timed, misfit: this.#at(misfit), order: this.#prefix, called, preceding };
+    const precedes = (first: Operation<Input, Output>, second: Operation<Input, Output>): boolean =>
+      order.returned[this.#numbers.get(first)!]! < order.invoked[this.#numbers.get(second)!]!;
+    const called = this.#all([...required, ...optional].sort((a, b) => a - b));
+    const failed = { specification: this.#timed, misfit: this.#at(misfit), order: this.#prefix, called, precedes };
     this.#cause = causeOf(failed, (lost) => this.#proofOf(lost) !== undefined);
   }
 
-  culprit(): Culprit<State, Input, Output> {
+  culprit(): WordedCulprit<State, Input, Output> {
     const { key, others } = this.#violation;
     const shown = unlessOutOfTime(() => this.#replayed()) ?? this.#unreplayed();
     const sentence = others === undefined ? shown.sentence : `${shown.sentence} (other ${others} are left out)`;
     return Object.assign(key === undefined ? {} : { key }, shown, { sentence });
   }
 
-  #replayed(): Culprit<State, Input, Output> {
+  #replayed(): WordedCulprit<State, Input, Output> {
     const shown = this.#smallest();
-    const words = new CulpritSentence(this.#timed, shown);
-    return { ...shown, sentence: this.#prefix === undefined ? words.withoutOrder() : words.text(this.#cause) };
+    const isShown = this.#all(this.#named()).every((operation) => shown.operations.includes(operation));
+    const words = new CulpritSentence(this.#timed, shown, isShown ? this.#cause : undefined, this.#violation.locate);
+    const sentence = this.#prefix === undefined ? words.withoutOrder() : words.text();
+    return { ...shown, sentence, misfitText: words.misfitText };
   }
 
   /** The counterexample if no time is left for a replay. It has no order, and no state but the initial one. */
-  #unreplayed(): Culprit<State, Input, Output> {
+  #unreplayed(): WordedCulprit<State, Input, Output> {
     const { specification, members, zones } = this.#violation;
     const cause = this.#cause;
     const proof = cause && this.#proofOf(cause);
@@ -158,8 +163,9 @@ class CulpritShrinker<State, Input, Output> {
       best: { before: state, order: [], after: state },
       longestPrefix: [],
     };
-    const words = new CulpritSentence(specification, shown);
-    return { ...shown, sentence: cause?.kind === "lost" ? words.text(cause) : words.withoutOrder() };
+    const words = new CulpritSentence(specification, shown, cause, this.#violation.locate);
+    const sentence = cause?.kind === "lost" ? words.text() : words.withoutOrder();
+    return { ...shown, sentence, misfitText: words.misfitText };
   }
 
   #at(member: number): Operation<Input, Output> {
@@ -227,23 +233,27 @@ class CulpritShrinker<State, Input, Output> {
       return;
     }
     // This comes first, because a search from the cause may use up the time or the memory.
-    const near = this.#nearSuffix();
+    const near = this.#suffixBefore(this.#cutBefore([]), (core) => [core]);
     if (near !== undefined) yield near;
-    const fromCause = clues.length === 0 ? undefined : this.#search.suffixAt(causeCut);
-    const cores = fromCause === undefined ? [] : [this.#only(fromCause, clues), fromCause];
-    const core = cores.find((one) => this.#search.fails(one) === true);
-    if (core !== undefined) yield { core, cut: causeCut };
+    const fromCause =
+      clues.length === 0 ? undefined : this.#suffixBefore(causeCut, (core) => [this.#only(core, clues), core]);
+    if (fromCause !== undefined) yield fromCause;
     else if (near === undefined && zones === undefined) yield { core: whole, cut: 0 };
   }
 
-  /** A short end of the history that fails from each of its start states. */
-  #nearSuffix(): Suffix | undefined {
+  /**
+   * An end of the history that starts at `rank` or shortly before, and fails from each of its start states. An update
+   * that is pending at the cut may count twice, so an earlier cut can fail where a later one doesn't.
+   */
+  #suffixBefore(rank: number, variantsOf: (core: Core) => readonly Core[]): Suffix | undefined {
+    const { invoked } = this.#violation.order;
     const { required } = this.#search.whole;
-    const last = required.indexOf(this.#misfit);
+    const last = required.findIndex((member) => invoked[member]! >= rank);
     for (const back of cutDistances.filter((distance) => distance <= last)) {
-      const cut = this.#violation.order.invoked[required[last - back]!]!;
-      const core = this.#search.suffixAt(cut);
-      if (core !== undefined && this.#search.fails(core) === true) return { core, cut };
+      const cut = invoked[required[last - back]!]!;
+      const suffix = this.#search.suffixAt(cut);
+      const core = suffix && variantsOf(suffix).find((one) => this.#search.fails(one) === true);
+      if (core !== undefined) return { core, cut };
     }
     return undefined;
   }
@@ -311,10 +321,8 @@ class CulpritShrinker<State, Input, Output> {
   /** The operations that a reader needs to see the cause, even if the proof does without them. */
   #named(): readonly number[] {
     const cause = this.#cause;
-    const misfit = this.#at(this.#misfit);
-    if (cause?.kind === "lost") return this.#numbersOf([cause.update]);
-    const isRead = !isUpdate(this.#violation.specification, misfit) && misfit.output !== false;
-    return isRead ? this.#numbersOf([cause?.source]) : [];
+    if (cause?.kind === "lost") return this.#numbersOf([cause.update, cause.witness, cause.successor?.update]);
+    return cause?.isQuery && this.#at(this.#misfit).output !== false ? this.#numbersOf([cause.source]) : [];
   }
 
   #shown({ core, cut }: Suffix, minimal: boolean): Unworded<State, Input, Output> {
@@ -328,7 +336,8 @@ class CulpritShrinker<State, Input, Output> {
     const starts = new Set([...core.starts, transitions.stateOf(start)]);
     // Without an order, only the suspects tell which write a shown read saw.
     const suspects = this.#prefix === undefined && zones!.suspects.length <= smallMax ? zones!.suspects : [];
-    const shown = new Set([...core.required, ...this.#numbersOf(best.order), ...suspects]);
+    const named = this.#named().filter((member) => !earlier.includes(this.#at(member)));
+    const shown = new Set([...core.required, ...named, ...this.#numbersOf(best.order), ...suspects]);
     return {
       operations: this.#all([...shown].sort((a, b) => a - b)),
       minimal,
@@ -345,7 +354,7 @@ class CulpritShrinker<State, Input, Output> {
 /** Shrinks a violation and describes it. */
 export const explainViolation = <State, Input, Output>(
   violation: Violation<State, Input, Output>,
-): Culprit<State, Input, Output> => new CulpritShrinker(violation).culprit();
+): WordedCulprit<State, Input, Output> => new CulpritShrinker(violation).culprit();
 
 /** Converts a contradiction found by a monitor to a culprit. */
 export const contradictionCulprit = <State, Input, Output>(

@@ -4,7 +4,8 @@ import type { History, Operation } from "../history.ts";
 import { illegal, type Specification } from "../specifications/specification.ts";
 import { AppendSearch } from "./append-search.ts";
 import type { Violation } from "./core-search.ts";
-import { type Culprit, contradictionCulprit, explainViolation } from "./linearizability-culprit.ts";
+import type { Locate } from "./culprit-sentence.ts";
+import { type Culprit, contradictionCulprit, explainViolation, type WordedCulprit } from "./linearizability-culprit.ts";
 import { Linearization, type LongestLinearization } from "./linearization.ts";
 import { linearizeByWindows } from "./linearization-by-windows.ts";
 import { isLinearization, type MonitorVerdict, type ObservedOperations } from "./monitors/monitor.ts";
@@ -44,6 +45,10 @@ export type LinearizabilityVerdict<State, Input, Output> =
     }
   | { readonly verdict: "violated"; readonly culprit: Culprit<State, Input, Output>; readonly steps: number }
   | { readonly verdict: "unknown"; readonly reason: string; readonly steps: number };
+
+type WordedVerdict<State, Input, Output> = LinearizabilityVerdict<State, Input, Output> & {
+  readonly culprit?: WordedCulprit<State, Input, Output>;
+};
 
 /** A subhistory that is checked on its own: one key, one element, or the whole history. */
 interface Part<State, Input, Output> {
@@ -172,22 +177,29 @@ class Check<State, Input, Output> {
   readonly #order: EndpointOrder<Input, Output>;
   readonly #specification: Specification<State, Input, Output>;
   readonly #limits: Limits;
+  readonly #locate: Locate<Input, Output>;
   readonly #transitions: Transitions<State, Input, Output>;
   readonly #parts: readonly Part<State, Input, Output>[];
   readonly #deadline: Deadline;
   readonly #witnesses: (readonly number[])[] = [];
   #steps = 0;
 
-  constructor(history: History<Input, Output>, specification: Specification<State, Input, Output>, limits: Limits) {
+  constructor(
+    history: History<Input, Output>,
+    specification: Specification<State, Input, Output>,
+    limits: Limits,
+    locate: Locate<Input, Output>,
+  ) {
     this.#order = endpointOrder(history);
     this.#specification = specification;
     this.#limits = limits;
+    this.#locate = locate;
     this.#deadline = new Deadline(limits.expired, limits.bytesMax);
     this.#transitions = new Transitions(specification, this.#deadline);
     this.#parts = partsOf(this.#order, specification);
   }
 
-  verdict(): LinearizabilityVerdict<State, Input, Output> {
+  verdict(): WordedVerdict<State, Input, Output> {
     try {
       return this.#search();
     } catch (thrown) {
@@ -199,7 +211,7 @@ class Check<State, Input, Output> {
     }
   }
 
-  #search(): LinearizabilityVerdict<State, Input, Output> {
+  #search(): WordedVerdict<State, Input, Output> {
     let undecided = this.#parts;
     for (let turn = firstTurnSteps; undecided.length > 0; turn = Math.min(turn * turnGrowth, turnStepsMax)) {
       for (const part of undecided) {
@@ -242,7 +254,7 @@ class Check<State, Input, Output> {
   /**
    * Works on one part, giving the general search about `turn` steps. Returns a verdict only if it finds a violation.
    */
-  #takeTurn(part: Part<State, Input, Output>, turn: number): LinearizabilityVerdict<State, Input, Output> | undefined {
+  #takeTurn(part: Part<State, Input, Output>, turn: number): WordedVerdict<State, Input, Output> | undefined {
     if (part.search === undefined) {
       const order = this.#invocationOrder(part);
       if (order !== undefined) {
@@ -291,7 +303,7 @@ class Check<State, Input, Output> {
   }
 
   /** Tries the zone algorithm. If it reaches a verdict, that counts as one step per operation. */
-  #decideByZones(part: Part<State, Input, Output>): LinearizabilityVerdict<State, Input, Output> | "holds" | undefined {
+  #decideByZones(part: Part<State, Input, Output>): WordedVerdict<State, Input, Output> | "holds" | undefined {
     const register = RegisterPart.of(this.#order, this.#specification, part.members);
     const decided = register?.decide();
     if (register === undefined || decided === undefined || decided.kind === "undecided") return undefined;
@@ -308,7 +320,7 @@ class Check<State, Input, Output> {
   #searchAppends(
     part: Part<State, Input, Output>,
     stepsEach: number,
-  ): LinearizabilityVerdict<State, Input, Output> | "holds" | undefined {
+  ): WordedVerdict<State, Input, Output> | "holds" | undefined {
     const appends = AppendSearch.of(this.#order, this.#specification, part.members, this.#deadline);
     if (appends === undefined) return undefined;
     const { stepsMax, bytesMax } = this.#limits;
@@ -328,7 +340,7 @@ class Check<State, Input, Output> {
   }
 
   /** Tries the specification's monitor. An order that the monitor returns is verified before it is trusted. */
-  #monitor(part: Part<State, Input, Output>): LinearizabilityVerdict<State, Input, Output> | "holds" | undefined {
+  #monitor(part: Part<State, Input, Output>): WordedVerdict<State, Input, Output> | "holds" | undefined {
     const { monitor, step } = this.#specification;
     if (monitor === undefined || part.isMonitored) return undefined;
     part.isMonitored = true;
@@ -363,10 +375,7 @@ class Check<State, Input, Output> {
     };
   }
 
-  #violatedByZones(
-    part: Part<State, Input, Output>,
-    zones: RegisterViolation,
-  ): LinearizabilityVerdict<State, Input, Output> {
+  #violatedByZones(part: Part<State, Input, Output>, zones: RegisterViolation): WordedVerdict<State, Input, Output> {
     const { misfit, order } = zones;
     return this.#violated(part, { order, misfit }, { zones });
   }
@@ -383,7 +392,7 @@ class Check<State, Input, Output> {
     { key, members }: Part<State, Input, Output>,
     longest: LongestLinearization,
     known: Pick<Violation<State, Input, Output>, "zones" | "appends"> = {},
-  ): LinearizabilityVerdict<State, Input, Output> {
+  ): WordedVerdict<State, Input, Output> {
     const hasElements = this.#parts.some((part) => part.key === key && part.members !== members);
     const culprit = explainViolation({
       specification: this.#specification,
@@ -395,15 +404,13 @@ class Check<State, Input, Output> {
       longest,
       stepsMax: this.#limits.explainStepsMax ?? Math.max(explainStepsMin, 2 * this.#steps),
       expired: this.#limits.expired,
+      locate: this.#locate,
       ...known,
     });
     return { verdict: "violated", culprit, steps: this.#steps };
   }
 
-  #unknown(
-    why: string,
-    undecided: readonly Part<State, Input, Output>[],
-  ): LinearizabilityVerdict<State, Input, Output> {
+  #unknown(why: string, undecided: readonly Part<State, Input, Output>[]): WordedVerdict<State, Input, Output> {
     const violated = undecided.find(({ violation }) => violation !== undefined);
     if (violated?.violation !== undefined) return this.#violatedByZones(violated, violated.violation);
     const named = undecided.slice(0, 5).map(({ key }) => (key === undefined ? "the whole history" : `key ${key}`));
@@ -419,6 +426,15 @@ const bytesOf = (parts: readonly Part<never, never, never>[] | readonly Part<unk
   return bytes;
 };
 
+/** `checkLinearizability` for a report that knows where each operation was recorded, and shows the misfit's text. */
+export const checkAndLocate = <State, Input, Output>(
+  history: History<Input, Output>,
+  specification: Specification<State, Input, Output>,
+  { stepsMax = 10_000_000, bytesMax = 512 * 1024 * 1024, explainStepsMax, expired = () => false }: CheckLimits,
+  locate: Locate<Input, Output>,
+): WordedVerdict<State, Input, Output> =>
+  new Check(history, specification, { stepsMax, bytesMax, explainStepsMax, expired }, locate).verdict();
+
 /**
  * Checks whether a history is linearizable (Herlihy and Wing 1990): whether each operation can take effect atomically
  * between its invocation and its response, so that all outputs match the specification. An indeterminate operation may
@@ -430,6 +446,10 @@ const bytesOf = (parts: readonly Part<never, never, never>[] | readonly Part<unk
 export const checkLinearizability = <State, Input, Output>(
   history: History<Input, Output>,
   specification: Specification<State, Input, Output>,
-  { stepsMax = 10_000_000, bytesMax = 512 * 1024 * 1024, explainStepsMax, expired = () => false }: CheckLimits = {},
-): LinearizabilityVerdict<State, Input, Output> =>
-  new Check(history, specification, { stepsMax, bytesMax, explainStepsMax, expired }).verdict();
+  limits: CheckLimits = {},
+): LinearizabilityVerdict<State, Input, Output> => {
+  const result = checkAndLocate(history, specification, limits, ({ invokedAt }) => `called at ${invokedAt}`);
+  if (result.verdict !== "violated") return result;
+  const { misfitText: _text, ...culprit } = result.culprit;
+  return { ...result, culprit };
+};

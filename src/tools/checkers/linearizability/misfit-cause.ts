@@ -3,17 +3,20 @@
  * only chooses what a counterexample shows and says. It never decides a verdict.
  */
 
+import { equalContent } from "../content-equality.ts";
 import { unlessOutOfTime } from "../deadline.ts";
 import type { Operation } from "../history.ts";
-import { finalStateOf, isUpdate, rememberFinalState, stateAfter, stepOf } from "../order-excerpt.ts";
+import { changesOf, finalStateOf, isQueryIn, isUpdate, stepOf } from "../order-excerpt.ts";
 import { illegal, type Specification } from "../specifications/specification.ts";
-import { itemsOfList, itemsOfString } from "./appended-items.ts";
+import { itemsOfList, itemsOfString, needsAppend } from "./appended-items.ts";
 
 /** The misfit is possible after `source`, or initially if there is none, but after none of the `later` updates. */
 export interface StaleAnswer<Input, Output> {
   readonly kind: "stale";
   readonly source: Operation<Input, Output> | undefined;
   readonly later: readonly Operation<Input, Output>[];
+  /** Whether the misfit leaves the state as it is. */
+  readonly isQuery: boolean;
 }
 
 /** The misfit returns a string, a list or a set that does not show the effect of an update. */
@@ -23,8 +26,21 @@ export interface LostUpdate<Input, Output> {
   /** What the update added or, if `isRemoval`, removed. */
   readonly item: unknown;
   readonly isRemoval: boolean;
-  /** The update itself, or a read that saw it. It returned before the misfit was called. */
+  /** Where the item is, or is missing, in the answer: an index into the string or the list. */
+  readonly place: number;
+  /**
+   * The update itself, or a read that saw it. It returned before the misfit was called or, if there is a `successor`,
+   * before that was called.
+   */
   readonly witness: Operation<Input, Output>;
+  /** A later update whose item the answer has, and that no other update could have added. */
+  readonly successor?: Addition<Input, Output>;
+}
+
+/** An update that adds an item to a string, a list or a set. */
+interface Addition<Input, Output> {
+  readonly update: Operation<Input, Output>;
+  readonly item: unknown;
 }
 
 export type MisfitCause<Input, Output> = StaleAnswer<Input, Output> | LostUpdate<Input, Output>;
@@ -35,10 +51,10 @@ export interface FailedPrefix<State, Input, Output> {
   readonly misfit: Operation<Input, Output>;
   /** A legal order of all operations that returned before the misfit did, and of some pending ones. */
   readonly order: readonly Operation<Input, Output>[];
-  /** The operations that were called before the misfit returned. */
+  /** The operations that were called before the misfit returned, in the order of their calls. */
   readonly called: readonly Operation<Input, Output>[];
-  /** The operations that returned before the misfit was called. */
-  readonly preceding: ReadonlySet<Operation<Input, Output>>;
+  /** Whether `first` returned before `second` was called. */
+  readonly precedes: (first: Operation<Input, Output>, second: Operation<Input, Output>) => boolean;
 }
 
 /** The number of updates that are examined as possibly lost. Each takes one pass over the history. */
@@ -49,72 +65,124 @@ const staleAnswer = <State, Input, Output>({
   misfit,
   order,
 }: FailedPrefix<State, Input, Output>): StaleAnswer<Input, Output> | undefined => {
-  const updates = order.filter((operation) => isUpdate(specification, operation));
-  let state = specification.init();
-  // The misfit is possible after `first` to `last` updates, and never again.
-  let first = -1;
-  let last = -1;
-  for (let count = 0; count <= updates.length; count++) {
-    if (count > 0) state = stateAfter(specification, state, [updates[count - 1]!]);
-    if (stepOf(specification, state, misfit) === illegal) continue;
-    if (first < 0 || last < count - 1) first = count;
-    last = count;
+  let stale: (StaleAnswer<Input, Output> & { readonly later: Operation<Input, Output>[] }) | undefined;
+  const visit = (state: State, operation?: Operation<Input, Output>): void => {
+    const after = stepOf(specification, state, misfit);
+    const isQuery = after !== illegal && equalContent(after, state);
+    // An unknown state accepts any answer, which does not mean that the object ever had it.
+    const isPossible = isQuery || (after !== illegal && !isQueryIn(specification, state, misfit));
+    if (!isPossible) stale?.later.push(operation!);
+    else if (stale?.later.length !== 0) stale = { kind: "stale", source: operation, later: [], isQuery };
+  };
+  visit(specification.init());
+  for (const { operation, after, isRevealing } of changesOf(specification, order)) {
+    if (isRevealing) stale = undefined;
+    visit(after, operation);
   }
-  rememberFinalState(order, state);
-  if (last < 0 || last === updates.length) return undefined;
-  return { kind: "stale", source: updates[first - 1], later: updates.slice(last) };
+  return stale?.later.length === 0 ? undefined : stale;
 };
 
-const lostAppends = <State, Input, Output>({
-  specification,
-  misfit,
-  order,
-  called,
-  preceding,
-}: FailedPrefix<State, Input, Output>): readonly LostUpdate<Input, Output>[] => {
+/** An update of the legal order whose effect the misfit's answer doesn't show. `at` is its index in that order. */
+type Missed<Input, Output> = Omit<LostUpdate<Input, Output>, "kind" | "witness"> & { readonly at: number };
+
+/** The ways in which the `missed` updates are known to come before the misfit, the most direct ones first. */
+const withWitnesses = <State, Input, Output>(
+  { misfit, order, precedes }: FailedPrefix<State, Input, Output>,
+  missed: readonly Missed<Input, Output>[],
+  isRead: (operation: Operation<Input, Output>) => boolean,
+  successorOf: (update: Operation<Input, Output>) => Addition<Input, Output> | undefined,
+): readonly LostUpdate<Input, Output>[] => {
+  const lastRead = order.findLastIndex((one) => precedes(one, misfit) && isRead(one));
+  const direct: LostUpdate<Input, Output>[] = [];
+  const implied: LostUpdate<Input, Output>[] = [];
+  for (const { at, ...fields } of missed) {
+    const lost = { kind: "lost", ...fields, witness: fields.update } as const;
+    const isDirect = precedes(lost.update, misfit);
+    const successor = isDirect ? undefined : successorOf(lost.update);
+    if (isDirect) direct.push(lost);
+    if (successor !== undefined) implied.push({ ...lost, successor });
+    if (at < lastRead) direct.push({ ...lost, witness: order[lastRead]! });
+  }
+  return [...direct, ...implied].slice(0, candidatesMax);
+};
+
+/** The index after `item` in an answer, or 0 if the answer lacks it. */
+const placeAfter = (answer: string | readonly unknown[], item: unknown): number => {
+  if (typeof answer !== "string") return 1 + answer.findIndex((one) => equalContent(one, item));
+  const at = answer.indexOf(`${item}`);
+  return at < 0 ? 0 : at + `${item}`.length;
+};
+
+const lostAppends = <State, Input, Output>(
+  prefix: FailedPrefix<State, Input, Output>,
+): readonly LostUpdate<Input, Output>[] => {
+  const { specification, misfit, order, called, precedes } = prefix;
   const accessOf = ({ input, output, returnedAt }: Operation<Input, Output>) =>
     specification.register?.access(input, returnedAt === undefined ? undefined : output);
   const read = accessOf(misfit);
   const seen = read?.kind === "read" ? (read.value ?? "") : undefined;
   if (typeof seen !== "string" && !Array.isArray(seen)) return [];
-  const contains =
-    typeof seen === "string"
-      ? itemsOfString(seen, specification.register!.initial, called.map(accessOf))
-      : itemsOfList(seen);
+  const { initial } = specification.register!;
+  const accesses = called.map(accessOf);
+  const contains = typeof seen === "string" ? itemsOfString(seen, initial, accesses) : itemsOfList(seen);
   const reset = order.findLastIndex((one) => isUpdate(specification, one) && accessOf(one)?.kind !== "append");
-  // An answer without the value that the appends extend is wrong for another reason.
   const base = reset < 0 ? undefined : accessOf(order[reset]!);
-  if (base !== undefined && "value" in base && !`${seen}`.startsWith(`${base.value}`)) return [];
-  const lastRead = order.findLastIndex((one) => preceding.has(one) && accessOf(one)?.kind === "read");
-  const lost: LostUpdate<Input, Output>[] = [];
-  for (let at = reset + 1; at < order.length && lost.length < candidatesMax; at++) {
+  let previous = base !== undefined && "value" in base ? base.value : undefined;
+  // An answer without the value that the appends extend is wrong for another reason.
+  if (previous !== undefined && !`${seen}`.startsWith(`${previous}`)) return [];
+  const missed: Missed<Input, Output>[] = [];
+  for (let at = reset + 1; at < order.length && missed.length < candidatesMax; at++) {
     const update = order[at]!;
     const access = accessOf(update);
-    if (access?.kind !== "append" || contains(access.item)) continue;
-    const candidate = { kind: "lost", update, item: access.item, isRemoval: false } as const;
-    if (preceding.has(update)) lost.push({ ...candidate, witness: update });
-    if (at < lastRead) lost.push({ ...candidate, witness: order[lastRead]! });
+    if (access?.kind !== "append") continue;
+    if (contains(access.item)) previous = access.item;
+    else missed.push({ at, update, item: access.item, isRemoval: false, place: placeAfter(seen, previous) });
   }
-  return lost;
+  const successorOf = (update: Operation<Input, Output>): Addition<Input, Output> | undefined => {
+    const next = accesses.findIndex(
+      (access, at) => access?.kind === "append" && precedes(update, called[at]!) && contains(access.item),
+    );
+    const access = accesses[next];
+    if (access?.kind !== "append" || !needsAppend(seen, initial, accesses, next)) return undefined;
+    return { update: called[next]!, item: access.item };
+  };
+  return withWitnesses(prefix, missed, (one) => accessOf(one)?.kind === "read", successorOf);
 };
 
-const lostChangesOfSet = <State, Input, Output>({
-  specification,
-  misfit,
-  order,
-  preceding,
-}: FailedPrefix<State, Input, Output>): readonly LostUpdate<Input, Output>[] => {
+const lostChangesOfSet = <State, Input, Output>(
+  prefix: FailedPrefix<State, Input, Output>,
+): readonly LostUpdate<Input, Output>[] => {
+  const { specification, misfit, order, called, precedes } = prefix;
   const { elementOf, apply } = specification;
-  if (elementOf === undefined || !Array.isArray(misfit.output)) return [];
-  const due = apply?.(finalStateOf(specification, order), misfit.input).output;
-  if (!Array.isArray(due)) return [];
-  const isSeen = itemsOfList(misfit.output);
-  const isDue = itemsOfList(due);
-  const latest = new Map(order.filter((one) => isUpdate(specification, one)).map((one) => [elementOf(one.input), one]));
-  return [...latest]
-    .filter(([item, update]) => item !== undefined && isSeen(item) !== isDue(item) && preceding.has(update))
-    .slice(0, candidatesMax)
-    .map(([item, update]) => ({ kind: "lost", update, item, isRemoval: isSeen(item), witness: update }));
+  const seen = misfit.output;
+  if (elementOf === undefined || apply === undefined || !Array.isArray(seen)) return [];
+  const membersIn = (state: State) => itemsOfList([apply(state, misfit.input).output].flat());
+  const isSeen = itemsOfList(seen);
+  const isDue = membersIn(finalStateOf(specification, order));
+  const latest = new Map(
+    order.flatMap((one, at) => (isUpdate(specification, one) ? [[elementOf(one.input), at]] : [])),
+  );
+  const missed: Missed<Input, Output>[] = [];
+  let previous: unknown;
+  for (const [item, at] of latest) {
+    if (item !== undefined && isSeen(item) !== isDue(item) && missed.length < candidatesMax) {
+      const isRemoval = isSeen(item);
+      const place = isRemoval ? seen.indexOf(item) : placeAfter(seen, previous);
+      missed.push({ at, update: order[at]!, item, isRemoval, place });
+    }
+    if (isSeen(item)) previous = item;
+  }
+  const updates = called.filter((one) => isUpdate(specification, one));
+  const start = specification.init();
+  const successorOf = (lost: Operation<Input, Output>): Addition<Input, Output> | undefined => {
+    const update = updates.find((one) => precedes(lost, one) && isSeen(elementOf(one.input)));
+    if (update === undefined) return undefined;
+    const item = elementOf(update.input);
+    const addsItem = !membersIn(start)(item) && membersIn(apply(start, update.input).state)(item);
+    const isOnlyOne = updates.every((one) => one === update || elementOf(one.input) !== item);
+    return addsItem && isOnlyOne ? { update, item } : undefined;
+  };
+  return withWitnesses(prefix, missed, ({ output }) => Array.isArray(output), successorOf);
 };
 
 /**

@@ -13,8 +13,8 @@ import {
 } from "../consistency/session-guarantees.ts";
 import type { RecordedHistory } from "../formats/recorded-history.ts";
 import type { History } from "../history.ts";
-import { misfitText, setAnswerText } from "../linearizability/culprit-sentence.ts";
-import { type CheckLimits, checkLinearizability } from "../linearizability/linearizability.ts";
+import { type Locate, setAnswerText } from "../linearizability/culprit-sentence.ts";
+import { type CheckLimits, checkAndLocate } from "../linearizability/linearizability.ts";
 import type { HistoryModel } from "../models/history-model.ts";
 import { totalQueueModel } from "../models/unordered-queue-models.ts";
 import type { DeliveryInput } from "../specifications/collection-operations.ts";
@@ -84,23 +84,27 @@ const weakerCheck = ({ name, monitor }: Specification<unknown, unknown, unknown>
 };
 
 const linearizable: Checker = (operations, specification, reporter, limits, { model }) => {
-  const result = checkLinearizability(operations, specification, limits);
+  const locate: Locate<unknown, unknown> = (operation) => reporter.locate(operation);
+  const result = checkAndLocate(operations, specification, limits, locate);
   if (result.verdict === "holds") return { verdict: "holds", witness: reporter.all(result.witness) };
   if (result.verdict === "unknown") return atLimit(`${result.reason}${weakerCheck(specification)}`);
-  const culprit = { ...result.culprit, ...monitorEvidence(operations, result.culprit, model, specification, limits) };
-  const { key, sentence, minimal, misfit, best, operations: involved, longestPrefix, earlier = [] } = culprit;
-  const setAnswer = longestPrefix.length === 0 ? setAnswerText(specification, misfit, operations) : undefined;
+  const culprit = {
+    ...result.culprit,
+    ...monitorEvidence(operations, result.culprit, model, specification, limits, locate),
+  };
+  const { key, sentence, minimal, misfit, best, misfitText, earlier = [] } = culprit;
+  const plain = plainCauseOf(misfit, operations, specification, model);
+  const involved = [...new Set([...culprit.operations, ...(plain?.laterWrite ? [plain.laterWrite] : [])])];
+  const text = misfitText ?? setAnswerText(specification, misfit, operations);
   const isStartUnknown =
     culprit.before.every((state) => isUnknownBank(model, state)) ||
-    (earlier.length === 0 && skipsUpdates(specification, operations, involved as Operations));
+    (earlier.length === 0 && skipsUpdates(specification, operations, culprit.operations as Operations));
   return {
     verdict: "violated",
     culprit: {
-      sentence: plainCauseOf(misfit, operations, specification, model) ?? sentence,
+      sentence: plain?.sentence ?? sentence,
       ...(key === undefined ? {} : { key }),
-      operations: involved.map((one) =>
-        reporter.report(one, one === misfit ? (setAnswer ?? misfitText(specification, culprit)) : undefined),
-      ),
+      operations: involved.map((one) => reporter.report(one, one === misfit ? text : undefined)),
       minimal,
       ...startOf(specification, culprit, (operation) => reporter.report(operation)),
       ...(isStartUnknown && { isStartUnknown }),

@@ -7,7 +7,13 @@ import { describeOperation, type Specification } from "../specifications/specifi
 import { excerptOf } from "../value-excerpt.ts";
 import { recordOf } from "./object-history.ts";
 import { renamingOf } from "./recorded-names.ts";
-import { type RecordedVerdict, reportOperation, type ToldCulprit, type ToldOperation } from "./recorded-verdict.ts";
+import {
+  placeOf,
+  type RecordedVerdict,
+  reportOperation,
+  type ToldCulprit,
+  type ToldOperation,
+} from "./recorded-verdict.ts";
 
 /** An excerpt costs as much as its whole state, so only the last steps of a long order get one. */
 const excerptsMax = 24;
@@ -35,6 +41,10 @@ export class OperationReporter {
     const isImplied =
       record.isAbsent === true && standardName(record.name ?? "") === "cas" && operation.output === null;
     return reportOperation(this.#history, record, isImplied ? `${text} (by a failed ${record.name})` : text, key);
+  }
+
+  locate(operation: Operation<unknown, unknown>): string {
+    return `line ${placeOf(this.report(operation))}`;
   }
 
   all(operations: readonly Operation<unknown, unknown>[]): readonly ToldOperation[] {

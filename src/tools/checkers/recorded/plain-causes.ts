@@ -18,6 +18,13 @@ import type { TransactionPart } from "./transaction-history.ts";
 
 type AnySpecification = Specification<unknown, unknown, unknown>;
 
+/** A simple explanation. */
+interface PlainCause {
+  readonly sentence: string;
+  /** The write that the sentence names. It was called after the read had returned, so no search has included it. */
+  readonly laterWrite?: SourcedOperation;
+}
+
 const repeatedId = (misfit: SourcedOperation, operations: readonly SourcedOperation[]): string => {
   const id = `the id ${misfit.output}`;
   const first = operations.find(
@@ -32,7 +39,7 @@ const unwrittenValue = (
   read: SourcedOperation,
   operations: readonly SourcedOperation[],
   specification: AnySpecification,
-): string | undefined => {
+): PlainCause | undefined => {
   const inputOf = ({ input }: SourcedOperation) => input as { readonly kind?: string; readonly value?: unknown };
   const { register, keyOf } = specification;
   if (register === undefined || !["read", "get"].includes(inputOf(read).kind ?? "")) return undefined;
@@ -43,10 +50,12 @@ const unwrittenValue = (
   if (ofKey.some((one) => inputOf(one).kind === "append")) return undefined;
   const write = ofKey.find((one) => equalContent(inputOf(one).value, read.output));
   const subject = `${describeOperation(specification, read)} of ${processText(read.process)}`;
-  if (write === undefined) return `${subject} returns a value that was never written, unless by a call that failed`;
+  if (write === undefined)
+    return { sentence: `${subject} returns a value that was never written, unless by a call that failed` };
   if (write.record.invokeEvent < read.record.returnEvent!) return undefined;
   const writer = `${describeOperation(specification, write)} of ${processText(write.process)}`;
-  return `${subject} returns a value before it was written: ${writer} was called only later`;
+  const sentence = `${subject} returns a value before it was written: ${writer} was called only later`;
+  return { sentence, laterWrite: write };
 };
 
 /** The simple reason, if there is one, why an operation of a history can't be linearized. */
@@ -55,11 +64,12 @@ export const plainCauseOf = (
   operations: readonly SourcedOperation[],
   specification: AnySpecification,
   { name }: HistoryModel,
-): string | undefined => {
+): PlainCause | undefined => {
   const misfit = failed as SourcedOperation;
-  if (name === uniqueIdsModel.name) return repeatedId(misfit, operations);
+  if (name === uniqueIdsModel.name) return { sentence: repeatedId(misfit, operations) };
   if (name !== echoModel.name) return unwrittenValue(misfit, operations, specification);
-  return `${processText(misfit.process)} sent ${describe(recordOf(misfit).argument)}, but the echo was ${describe(misfit.output)}`;
+  const sent = describe(recordOf(misfit).argument);
+  return { sentence: `${processText(misfit.process)} sent ${sent}, but the echo was ${describe(misfit.output)}` };
 };
 
 type Transactions = readonly Transaction<TransactionPart>[];

@@ -1,7 +1,7 @@
 import { describe } from "../../../model/plain/plain.ts";
 import { isSet } from "../../../model/plain/realm.ts";
 import type { Operation } from "../history.ts";
-import { isUpdate, stateAfter } from "../order-excerpt.ts";
+import { type Change, changesOf, isUpdate } from "../order-excerpt.ts";
 import type { Specification } from "../specifications/specification.ts";
 import { excerptOf } from "../value-excerpt.ts";
 import type { SourcedOperation } from "./object-history.ts";
@@ -52,13 +52,12 @@ export const startOf = <State, Input, Output>(
   plain: (state: State) => unknown = (state) => state,
 ): Pick<ToldCulprit, "before" | "origin"> => {
   const shown = (state: State): unknown => inOrder(plain(state));
-  const updates = earlier.filter((operation) => isUpdate(specification, operation));
-  let state = stateAfter(specification, specification.init(), updates.slice(0, -listedMax));
-  const last = updates.slice(-listedMax).map((operation) => {
-    const previous = state;
-    state = stateAfter(specification, state, [operation]);
-    return { operation: report(operation), state: excerptOf(shown(state), shown(previous)) };
-  });
+  let latest: readonly Change<State, Input, Output>[] = [];
+  for (const change of changesOf(specification, earlier)) latest = [...latest, change].slice(-listedMax);
+  const last = latest.map((change) => ({
+    operation: report(change.operation),
+    state: excerptOf(shown(change.after), shown(change.before)),
+  }));
   return {
     before: before.map((one) => describe(shown(one), stateLengthMax)),
     ...(earlier.length === 0 ? {} : { origin: { count: earlier.length, last, ...(isSum && { isSum }) } }),

@@ -2,6 +2,7 @@
  * An answer of a counter or a bank depends on every update before it, but the fast checks blame only the answers. The
  * updates commute, so those that were acknowledged before the counterexample are summed up in its start state.
  */
+import { distinctText, type Locate } from "../linearizability/culprit-sentence.ts";
 import { type CheckLimits, checkLinearizability } from "../linearizability/linearizability.ts";
 import type { Culprit } from "../linearizability/linearizability-culprit.ts";
 import { undecided } from "../linearizability/monitors/monitor.ts";
@@ -9,8 +10,7 @@ import { bankTotalModel, noOverdraftModel } from "../models/bank-model.ts";
 import { checkTotals } from "../models/bank-monitor.ts";
 import type { Accounts, BankState } from "../models/bank-state.ts";
 import type { HistoryModel } from "../models/history-model.ts";
-import { processText } from "../process-text.ts";
-import { describeOperation, illegal, type Specification } from "../specifications/specification.ts";
+import { illegal, type Specification } from "../specifications/specification.ts";
 import { withEvidence } from "./evidence.ts";
 import type { SourcedOperation } from "./object-history.ts";
 import { isQueryCall } from "./observations.ts";
@@ -103,13 +103,13 @@ const lostTransferText = (
   read: SourcedOperation,
   specification: AnySpecification,
   holds: (part: Operations) => boolean,
+  locate: Locate<unknown, unknown>,
 ): string | undefined => {
   const acknowledged = operations.filter((one) => !isQueryCall(one.record) && endOf(one) < read.record.invokeEvent);
   if (!isQueryCall(read.record) || acknowledged.length > candidatesMax) return undefined;
   const lost = acknowledged.filter((transfer) => holds(operations.filter((one) => one !== transfer)));
   if (lost.length === 0) return undefined;
-  const named = (one: SourcedOperation): string =>
-    `${describeOperation(specification, one)} of ${processText(one.process)}`;
+  const named = (one: SourcedOperation): string => distinctText(specification, one, operations, locate);
   return `${named(read)} lacks ${lost.map(named).join(" or ")}, which had returned before the read was called: without that transfer, these operations are linearizable`;
 };
 
@@ -124,6 +124,7 @@ export const monitorEvidence = (
   model: HistoryModel,
   specification: AnySpecification,
   limits: CheckLimits,
+  locate: Locate<unknown, unknown>,
 ): (Excerpt & { readonly sentence?: string }) | undefined => {
   if (minimal || best.order.length > 0) return undefined;
   const blamed = operations as Operations;
@@ -138,7 +139,7 @@ export const monitorEvidence = (
   const excerpt = sumEvidence(all, blamed, { specification, sumsUp: () => true, isViolated, expired: limits.expired });
   if (!isBank) return excerpt;
   const holds = (part: Operations): boolean => verdictOf(part, excerpt.before[0]) === "holds";
-  const sentence = lostTransferText(excerpt.operations, misfit as SourcedOperation, specification, holds);
+  const sentence = lostTransferText(excerpt.operations, misfit as SourcedOperation, specification, holds, locate);
   const named = sentence === undefined ? excerpt : { ...excerpt, sentence };
   // Until a read shows the balances, transfers leave them unknown.
   return isUnknownBank(model, specification.init()) ? { ...named, before: [specification.init()], earlier: [] } : named;

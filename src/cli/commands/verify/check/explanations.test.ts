@@ -17,6 +17,7 @@ import { falsified } from "./test-support/oracles.ts";
 import * as objects from "./test-support/reference-objects.ts";
 import { type Call, type Draw, pick } from "./test-support/reference-objects.ts";
 import { eventLines } from "./test-support/spellings.ts";
+import { isStale } from "./test-support/stale-claim.ts";
 import { atomic, type Workload, workloads } from "./test-support/workloads.ts";
 
 type AnyOperation = Operation<unknown, unknown>;
@@ -146,8 +147,11 @@ const checkOrders = ({ operations, sentence, steps = [] }: ToldCulprit, whole: r
     );
     expect(isOrdered, `nothing follows${clause}`).toBe(true);
   }
+  const [, lost, successor] = /, and (.*) had returned before (.*) was called/.exec(sentence) ?? [];
+  if (lost !== undefined)
+    expect(named(lost).some((one) => named(successor!).some((next) => inRealTime(one, next)))).toBe(true);
   const [, read, item, update] =
-    /^(.*) lacks (.*), although (.*) had returned before it was called/.exec(sentence) ?? [];
+    /^(.*) lacks (.*), although (?!it has)(.*) had returned before it was called/.exec(sentence) ?? [];
   if (update !== undefined) {
     expect(
       named(update).some((one) => one.text.includes(item!) && named(read!).some((last) => inRealTime(one, last))),
@@ -159,8 +163,55 @@ const checkOrders = ({ operations, sentence, steps = [] }: ToldCulprit, whole: r
   }
 };
 
-/** Checks the explanation of one history, and returns whether it has one. */
-const checkExplanation = async (workload: Workload, seed: number): Promise<boolean> => {
+/** The operations of a counterexample that a phrase such as `add(2) of process 1 (line 7)` can mean. */
+const meantBy = (phrase: string, { operations }: ToldCulprit): readonly ToldOperation[] =>
+  operations.filter(({ text, process, line }) =>
+    ["", ` (line ${line})`].some((place) => phrase === `${text} of process ${process}${place}`),
+  );
+
+/** Each call that a sentence names must be in the counterexample. */
+const checkNames = ({ operations, sentence }: ToldCulprit, whole: readonly ToldOperation[]): void => {
+  const nameOf = ({ text, process }: ToldOperation): string => ` ${text} of process ${process}`;
+  const named = whole.map(nameOf).filter((name) => ` ${sentence}`.includes(name));
+  expect(operations.map(nameOf)).toEqual(expect.arrayContaining(named));
+  const order = /(?:at best,?|executes it) after (?:…, )?(?!\d+ updates?)(.*?)(?:, the | \(other|$)/.exec(
+    sentence,
+  )?.[1];
+  for (const call of order?.split(", then ") ?? [])
+    expect(
+      operations.some(({ text }) => text.startsWith(call)),
+      `${call} is not shown`,
+    ).toBe(true);
+};
+
+const staleSentence =
+  /it is possible (?:initially|after (.*)), but not after (.*?)(?: or any later update)?(?: \(other|$)/;
+
+/** "Possible after X, but not after Y" must name one call each, Y must be an update, and the claim must be true. */
+const checkStale = (
+  workload: Workload,
+  calls: readonly Call[],
+  history: RecordedHistory,
+  culprit: ToldCulprit,
+): void => {
+  const [, source, replacer] = staleSentence.exec(culprit.sentence) ?? [];
+  if (replacer === undefined) return;
+  const byStart = calls.toSorted((one, other) => one.start - other.start);
+  const callOf = ({ invokeEvent }: ToldOperation): Call =>
+    byStart[history.operations.filter((one) => one.invokeEvent < invokeEvent).length]!;
+  const callNamed = (phrase: string): Call => {
+    expect(meantBy(phrase, culprit), phrase).toHaveLength(1);
+    return callOf(meantBy(phrase, culprit)[0]!);
+  };
+  const misfit = callOf(culprit.operations[culprit.misfit!]!);
+  const claim = { misfit, source: source === undefined ? undefined : callNamed(source), replacer: callNamed(replacer) };
+  expect(claim.replacer.f).not.toMatch(/^(?:read|get|contains)$/);
+  // The sentence is then about one of the drain's dequeues, but the reference object drains at once.
+  if (misfit.f !== "drain") expect(isStale(workload.object!, calls, claim), "the answer is not stale").toBe(true);
+};
+
+/** Checks the explanation of one history, and returns its sentence. */
+const checkExplanation = async (workload: Workload, seed: number): Promise<string | undefined> => {
   const draw = drawing(seed);
   const length = workload.consistency === "sequential" ? 28 : 70;
   const calls = workload.generate(draw, {
@@ -173,8 +224,9 @@ const checkExplanation = async (workload: Workload, seed: number): Promise<boole
     ({ outcome, answer }) => outcome === "ok" && answer === undefined,
   );
   const correct = calls.map((call): Call => (timedOut.includes(call) ? { ...call, outcome: "info" } : call));
-  const { history, claim, culprit } = await checked(planted(workload, correct, draw), workload);
-  if (culprit === undefined) return false;
+  const wrong = planted(workload, correct, draw);
+  const { history, claim, culprit } = await checked(wrong, workload);
+  if (culprit === undefined) return undefined;
   try {
     const whole = tellHistory(history, claim);
     for (const { invokeEvent, line } of culprit.operations)
@@ -186,10 +238,12 @@ const checkExplanation = async (workload: Workload, seed: number): Promise<boole
     )
       checkStates(history, claim, workload.initial, culprit);
     checkOrders(culprit, whole);
+    checkNames(culprit, whole);
+    checkStale(workload, wrong, history, culprit);
   } catch (thrown) {
     expect.fail(`seed ${seed}: ${(thrown as Error).message}\n${culpritText(culprit, plainTerminal)}`);
   }
-  return true;
+  return culprit.sentence;
 };
 
 it.each(all.map((one) => [[one.model, one.consistency, one.variant].filter(Boolean).join(", "), one] as const))(
@@ -197,13 +251,21 @@ it.each(all.map((one) => [[one.model, one.consistency, one.variant].filter(Boole
   async (_name, workload) => {
     let violations = 0;
     for (const seed of fixedAndFreshSeeds(runsOf(workload.consistency === undefined ? 2 : 1, 60)))
-      violations += Number(await checkExplanation(workload, seed));
+      violations += Number((await checkExplanation(workload, seed)) !== undefined);
     // A weak model allows most false answers.
     for (let seed = 1_000; violations === 0 && seed < 1_200; seed++)
-      violations += Number(await checkExplanation(workload, seed));
+      violations += Number((await checkExplanation(workload, seed)) !== undefined);
     expect(violations).toBeGreaterThan(0);
   },
 );
+
+it.each(["register", "counter", "bank"])("%s: an answer that is called stale was once possible", async (model) => {
+  const workload = all.find((one) => one.model === model)!;
+  let claims = 0;
+  for (let seed = 100; claims < 2 && seed < 200; seed++)
+    claims += Number(staleSentence.test((await checkExplanation(workload, seed)) ?? ""));
+  expect(claims).toBe(2);
+});
 
 it("explanations are checked for every model", () => {
   expect(checkableModels.filter((name) => !all.some(({ model }) => model === name))).toEqual([]);
@@ -322,4 +384,80 @@ it("a long start state is cut around the last update before the counterexample",
   expect(textOf(culprit)).toMatch(
     /Initially: Map\{"x" => "….{0,30}item99;"\}, after 99 earlier operations: …; append\(x, "item99;"\) \(line 197\)\./,
   );
+});
+
+/** A read of 50 and 50, then twenty transfers of 1 with a read after each, and a last read of `a`. */
+const bankEndingWith = (a: number): readonly Call[] => {
+  const read = (balance: number) => ["read", null, { a: balance, b: 100 - balance }] as const;
+  const moves = numbers(20).flatMap((moved) => [
+    ["transfer", { from: "a", to: "b", amount: 1 }] as const,
+    read(50 - moved),
+  ]);
+  return inTurn([read(50), ...moves, read(a)]).map((call) => ({ ...call, process: 0 }));
+};
+
+it.each(["bank", "bank-no-overdraft"])(
+  "%s: balances that it never had are compared with its real ones",
+  async (model) => {
+    const { sentence, origin } = await explained(bankEndingWith(7), model);
+    expect(sentence).toContain("the bank holds {balances: {a: 30, b: 70}}");
+    expect(origin!.last.map(({ operation }) => operation.text)).toEqual(numbers(4).map(() => "transfer(a, b, 1)"));
+  },
+);
+
+it("an overdraft is not called possible before the first read has shown the balances", async () => {
+  const calls = bankEndingWith(30).slice(0, 1);
+  const overdraft = { ...calls[0]!, f: "transfer", argument: { from: "a", to: "b", amount: 60 }, answer: undefined };
+  const reads = numbers(30).map((at) => ({ ...calls[0]!, start: 2 * at, end: 2 * at + 1 }));
+  const { sentence } = await explained([...calls, ...reads, { ...overdraft, start: 70, end: 71 }], "bank-no-overdraft");
+  expect(sentence).toContain("the bank holds {balances: {a: 50, b: 50}}");
+});
+
+it("equal calls of one process are named with their lines", async () => {
+  expect((await explained(bankEndingWith(40), "bank")).sentence).toContain(
+    "possible after transfer(a, b, 1) of process 0 (line 39), but not after transfer(a, b, 1) of process 0 (line 43)",
+  );
+});
+
+it.each([
+  ["set", "add", (items: readonly unknown[]): unknown => items, (at: number): unknown => at],
+  ["kv", "append", (items: readonly unknown[]): unknown => items.join(""), (at: number): unknown => `${at};`],
+])(
+  "%s: a read that overlaps a lost update is shown with it, and with the next one that it has",
+  async (model, f, answerOf, itemOf) => {
+    const items = numbers(90).map(itemOf);
+    const key = model === "kv" ? "x" : undefined;
+    const calls = inTurn(
+      [...items.map((item) => [f, item] as const), ["read", null, answerOf(items.toSpliced(38, 1))]],
+      key,
+    );
+    const read = { ...calls.at(-1)!, process: 3, start: calls[38]!.start - 0.5 };
+    const { sentence, texts } = await explained(calls.with(-1, read), model);
+    expect(sentence).toMatch(/lacks "?39\b.*, although it has "?40\b.*39.* had returned before .*40.* was called$/);
+    expect(texts).toEqual(["38", "39", "40"].map((item) => expect.stringContaining(item)));
+  },
+);
+
+it("a set's answer is cut where it lacks the named element, not where it lacks one that is being removed", async () => {
+  const members = numbers(60);
+  const answer = members.filter((member) => member !== 20 && member !== 55);
+  const calls = inTurn([...members.map((member) => ["add", member] as const), ["read", null, answer], ["remove", 20]]);
+  const { sentence, texts } = await explained(
+    calls.with(-1, { ...calls.at(-1)!, start: calls.at(-2)!.start + 0.5, end: 999 }),
+    "set",
+  );
+  expect(sentence).toMatch(/53, 54, 56.* lacks 55/);
+  expect(texts.at(-1)).toContain("53, 54, 56");
+});
+
+it("a read of a value that is written only later is shown with that write", async () => {
+  const { texts } = await explained(
+    inTurn([
+      ["write", 1],
+      ["read", null, 7],
+      ["write", 7],
+    ]),
+    "register",
+  );
+  expect(texts.slice(-2)).toEqual(["read → 7", "write(7)"]);
 });

@@ -4,7 +4,7 @@
 
 import { type Call, type Draw, pick, type ReferenceObject, type Request, subsetsOf } from "./reference-objects.ts";
 
-const textOf = (value: unknown): string =>
+export const textOf = (value: unknown): string =>
   JSON.stringify(value, (_name, part) => (typeof part === "bigint" ? `${part}n` : part)) ?? "undefined";
 
 const clients = 3;

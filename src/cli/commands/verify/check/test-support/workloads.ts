@@ -13,6 +13,8 @@ export interface Workload {
   /** What distinguishes it from other workloads of the model. */
   readonly variant?: string;
   readonly initial?: unknown;
+  /** The reference implementation, if the calls are atomic. */
+  readonly object?: ReferenceObject;
   /** Set if few histories are decided. More are then tried. */
   readonly isRarelyDecided?: boolean;
   /** Set if the check is undecided unless each value is written once. */
@@ -32,6 +34,7 @@ export const atomic = (
   order = oracles.realTime,
 ): Workload => ({
   model,
+  object,
   generate: (draw, conditions) => oracles.correctHistory(object, draw, conditions.length ?? 7, conditions),
   accepts: (history) => oracles.hasOrder(object, history, order),
   ...more,
