@@ -6,8 +6,6 @@ import type { Prediction, ReachOfNode } from "./prediction.ts";
 /** The limits of a closure computation. */
 export interface ClosureBounds {
   readonly budgets: Budgets;
-  /** The maximum number of local steps to examine. */
-  readonly stepsMax: number;
   /** Returns true when the time is up. */
   readonly expired: () => boolean;
 }
@@ -49,13 +47,16 @@ export class LocalClosure implements Prediction {
     for (const message of messages) this.#send(message);
   }
 
-  /** Computes the fixed point. Returns false if it exceeds a limit or the protocol is not supported. */
-  run(): boolean {
+  /**
+   * Computes the fixed point. Returns false if that takes more than `stepsMax` local steps in all, if the time is up,
+   * or if the protocol is not supported. A later call continues the work.
+   */
+  run(stepsMax: number): boolean {
     while (this.#arrived.length + this.#open.length > 0) {
-      if (this.#steps > this.#bounds.stepsMax) return false;
+      if (this.#steps > stepsMax) return false;
       if (this.#steps >= this.#nextLook) {
-        this.#nextLook = this.#steps + stepsPerCheck;
         if (this.#bounds.expired()) return false;
+        this.#nextLook = this.#steps + stepsPerCheck;
       }
       const sent = this.#arrived.pop();
       if (sent !== undefined) {

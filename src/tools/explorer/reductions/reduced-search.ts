@@ -9,8 +9,11 @@ import { LocalClosure } from "./local-closure.ts";
 import { permutePrediction } from "./permute-prediction.ts";
 import { Reduction, StepRecorder } from "./reduction.ts";
 import { SampledSteps } from "./sampled-steps.ts";
+import { isSmallSearch } from "./small-search.ts";
 
 const stepsMaxDefault = 15_000;
+/** An analysis of this many local steps is cheap. A longer one may cost far more than the search that it shortens. */
+const cheapStepsMax = 1_000;
 const triedMaxDefault = 20_000;
 const roundsMaxDefault = 8;
 /**
@@ -64,21 +67,20 @@ const exceedsMemoryShare = ({ local, resolved }: Exploration): boolean => local.
 const isAnalysisExpired = ({ expired, hurries }: ExploreOptions): boolean =>
   expired?.() === true || hurries?.() === true;
 
-/** The closure of all local steps, or null if it exceeds a limit. */
+/** The closure of all local steps, before it is computed. */
 const closureOf = (
   exploration: Exploration,
   options: ExploreOptions,
   origins: readonly InitialState[],
-): LocalClosure | null => {
+): LocalClosure => {
   const { local, resolved, injector, steps } = exploration;
   const expired = (): boolean => exceedsMemoryShare(exploration) || isAnalysisExpired(options);
-  const bounds = { budgets: budgetsOf(resolved), stepsMax: stepsMaxOf(exploration, options), expired };
-  const closure = new LocalClosure(steps.nodes.length, local, bounds);
+  const closure = new LocalClosure(steps.nodes.length, local, { budgets: budgetsOf(resolved), expired });
   for (const { locals, messages, traitors } of origins) {
     const words = injector?.injectionsIn(traitors, noItems, 0, 0).map(({ message }) => message) ?? [];
     closure.begin(locals, [...messages, ...words]);
   }
-  return closure.run() ? closure : null;
+  return closure;
 };
 
 /**
@@ -233,12 +235,17 @@ export const reducedSearch = (
   const { local, resolved, environment, symmetry } = exploration;
   const hasMessageFaults = resolved.lossesMax > 0 || resolved.duplicatesMax > 0 || environment !== null;
   const closure = closureOf(exploration, options, origins);
-  const { triedMax = triedMaxDefault } = effortOf(options);
-  if (closure === null && exceedsMemoryShare(exploration)) return "the analysis needs more than a third of the memory";
-  if (closure === null && isAnalysisExpired(options)) return analysisExpiredText;
-  if (closure === null && triedMax === 0)
-    return `the local closure has more than ${stepsMaxOf(exploration, options)} steps`;
-  if (closure === null) return new Rounds(exploration, options, origins, early).run(make, hasMessageFaults);
+  const stepsMax = stepsMaxOf(exploration, options);
+  // A caller who sets the effort of the analysis gets the analysis.
+  const isCostly = options.reduction === true && !closure.run(Math.min(cheapStepsMax, stepsMax));
+  if (isCostly && !isAnalysisExpired(options) && isSmallSearch(exploration.prepared, options))
+    return "the search is shorter than the analysis";
+  if (!closure.run(stepsMax)) {
+    if (exceedsMemoryShare(exploration)) return "the analysis needs more than a third of the memory";
+    if (isAnalysisExpired(options)) return analysisExpiredText;
+    if (effortOf(options).triedMax === 0) return `the local closure has more than ${stepsMax} steps`;
+    return new Rounds(exploration, options, origins, early).run(make, hasMessageFaults);
+  }
   if (symmetry !== null) permutePrediction(closure, local, symmetry, null);
   if ((symmetry?.refusal ?? null) !== null) return asymmetryText;
   const reduction = new Reduction(
