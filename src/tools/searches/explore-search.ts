@@ -250,7 +250,7 @@ const searchPrepared = (
   };
   return loaded.file === undefined || withinTime === undefined
     ? report
-    : audited(report, prepared, { beat: () => clock.beat(), withinTime });
+    : audited(report, prepared, { beat: () => clock.beat(), withinTime, isExplored: true });
 };
 
 const reductionText = ({ reduction, irreducible }: ExploreResult): string | undefined => {

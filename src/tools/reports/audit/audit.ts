@@ -3,7 +3,7 @@
 
 import { abridged } from "../../../model/text/lists.ts";
 import { grouped } from "../../../model/text/numbers.ts";
-import type { Verdict } from "../../checkers/index.ts";
+import type { AnyProperty, Verdict } from "../../checkers/index.ts";
 import { predicateOf } from "../../checkers/properties/invariant.ts";
 import { isOwn } from "../../checkers/properties/own-property.ts";
 import { undecided } from "../../checkers/properties/verdict.ts";
@@ -11,6 +11,7 @@ import { sourceAt, strategyOf } from "../../simulator/campaign/run-sources.ts";
 import { type Prepared, type RunOptions, runOnce } from "../../simulator/index.ts";
 import { type Counts, changeKey, type Occurrences, sumOf } from "../../simulator/occurrences/occurrences.ts";
 import { trials } from "./failure-probe.ts";
+import { LiveValueWatch } from "./live-values.ts";
 import { PropertyAudit } from "./property-audit.ts";
 import { genuineWordsIn, vocabularyDoubts } from "./vocabulary-audit.ts";
 
@@ -29,6 +30,8 @@ export interface Findings {
 interface Sample {
   readonly seed?: number;
   readonly runs?: number;
+  /** Whether the explorer has given the verdicts. It copies a property's state after every step. */
+  readonly isExplored?: boolean;
   /** Is called after each run. */
   readonly beat?: () => void;
   /** Runs code that may never end, or returns undefined. Only a worker has it, so only there are properties
@@ -37,10 +40,16 @@ interface Sample {
 }
 
 /** Returns the words that correct processes have sent, if the setup has a vocabulary. */
-const runSample = (prepared: Prepared, audits: readonly PropertyAudit[], sample: Sample): ReadonlySet<string> => {
+const runSample = (
+  prepared: Prepared,
+  audits: readonly PropertyAudit[],
+  watches: ReadonlyMap<AnyProperty, LiveValueWatch>,
+  sample: Sample,
+): ReadonlySet<string> => {
   const { seed = 1, runs = runsMax, beat } = sample;
   // The real properties stay, because a run lasts as long as they are pending.
-  const properties = [...prepared.setup.properties, ...audits.map(({ standIn }) => standIn)];
+  const real = prepared.setup.properties.map((property) => watches.get(property)?.watched ?? property);
+  const properties = [...real, ...audits.map(({ standIn }) => standIn)];
   const watched = { ...prepared, setup: { ...prepared.setup, properties } };
   const trace = (prepared.setup.vocabulary ?? []).length > 0;
   const options: RunOptions = { cover: "outside", trace, stopAtViolation: false, whenOwed: () => "broken" };
@@ -70,6 +79,11 @@ const doubtsOf = (id: string, audit: PropertyAudit, { withinTime, beat }: Sample
   return [`${id} may be unable to fail: none of ${grouped(trials)} runs that were altered at random violates it.`];
 };
 
+const liveValueDoubts = ({ id }: AnyProperty, { found }: LiveValueWatch): readonly string[] =>
+  found === undefined
+    ? []
+    : [`${id} keeps a value in ${found} that a process changes later, so the old value is lost: keep clone(value).`];
+
 const typoClause = ({ missingFields }: PropertyAudit): string | undefined => {
   const typo = missingFields.find(({ meant }) => meant !== undefined);
   return typo && `it reads ${typo.path}, which doesn't exist: write ${typo.meant}`;
@@ -83,7 +97,11 @@ export const audited = <F extends Findings>(findings: F, prepared: Prepared, sam
   if (holding.size === 0 || findings.verdicts.some(({ verdict }) => verdict === "violated")) return findings;
   const isProbed = sample.withinTime !== undefined;
   const audits = new Map(properties.map((property) => [property, new PropertyAudit(property, isProbed)]));
-  const doubts = [...vocabularyDoubts(prepared.setup, runSample(prepared, [...audits.values()], sample))];
+  const watches = new Map(sample.isExplored === true ? [] : properties.map((one) => [one, new LiveValueWatch(one)]));
+  const doubts = [
+    ...vocabularyDoubts(prepared.setup, runSample(prepared, [...audits.values()], watches, sample)),
+    ...[...watches].flatMap(([property, watch]) => liveValueDoubts(property, watch)),
+  ];
   const more: Counts = new Map();
   const clauses = new Map<string, string>();
   for (const [property, audit] of audits) {

@@ -3,6 +3,9 @@ import { isMap, isSet, prototypeOf } from "../../../model/plain/realm.ts";
 /** Is told of each read of a field. `path` leads to its owner, such as `state.log[]`. */
 export type OnRead = (path: string, name: string, owner: object) => void;
 
+/** Is told of each look into a copy, even if it only lists the keys. `original` is the object that was copied. */
+export type OnUse = (path: string, original: object) => void;
+
 /** Tools ask every object for these. */
 const probes: ReadonlySet<string> = new Set(["toJSON", "then"]);
 
@@ -19,8 +22,10 @@ export class ReadWatch {
   /** The strings in them. */
   readonly strings: Set<string> = new Set();
   readonly #onRead: OnRead;
+  readonly #onUse: OnUse | undefined;
 
-  constructor(onRead: OnRead) {
+  constructor(onRead: OnRead, onUse?: OnUse) {
+    this.#onUse = onUse;
     this.#onRead = onRead;
   }
 
@@ -30,25 +35,35 @@ export class ReadWatch {
     this.copies++;
     const key = `${path}.keys()[]`;
     const item = `${path}.values()[]`;
-    if (isSet(value)) return this.#collection(new Set([...value].map((one) => this.copy(one, item))), path) as T;
+    if (isSet(value)) return this.#collection(new Set([...value].map((one) => this.copy(one, item))), path, value) as T;
     if (isMap(value)) {
       const entries = [...value].map(([one, other]) => [this.copy(one, key), this.copy(other, item)] as const);
-      return this.#collection(new Map(entries), path) as T;
+      return this.#collection(new Map(entries), path, value) as T;
     }
     const child = (one: unknown, name: string): unknown => this.copy(one, pathTo(path, name));
     if (Array.isArray(value))
       return this.#watched(
         value.map((one, at) => child(one, `${at}`)),
         path,
+        value,
       ) as T;
     if (prototypeOf(value) !== Object.prototype) return value;
     const fields = Object.entries(value).map(([name, one]) => [name, child(one, name)]);
-    return this.#watched(Object.fromEntries(fields), path) as T;
+    return this.#watched(Object.fromEntries(fields), path, value) as T;
   }
 
-  #watched(owner: object, path: string): object {
+  #watched(owner: object, path: string, original: object): object {
     return new Proxy(owner, {
+      has: (target, name) => {
+        this.#onUse?.(path, original);
+        return Reflect.has(target, name);
+      },
+      ownKeys: (target) => {
+        this.#onUse?.(path, original);
+        return Reflect.ownKeys(target);
+      },
       get: (target, name, receiver) => {
+        this.#onUse?.(path, original);
         if (typeof name === "string" && !probes.has(name)) this.#onRead(path, name, target);
         return Reflect.get(target, name, receiver);
       },
@@ -62,7 +77,8 @@ export class ReadWatch {
   }
 
   /** The methods of a Map or a Set don't work on a proxy, so the proxy is its prototype. */
-  #collection(collection: object, path: string): object {
-    return Object.setPrototypeOf(collection, this.#watched(Object.create(Object.getPrototypeOf(collection)), path));
+  #collection(collection: object, path: string, original: object): object {
+    const prototype = this.#watched(Object.create(Object.getPrototypeOf(collection)), path, original);
+    return Object.setPrototypeOf(collection, prototype);
   }
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { perfectLink } from "../../../course/textbook/links/perfect-link.ts";
 import { stubbornLink } from "../../../course/textbook/links/stubborn-link.ts";
-import { network, stack } from "../../../model/index.ts";
+import { clone, network, stack } from "../../../model/index.ts";
 import { at, invariant } from "../../checkers/index.ts";
 import { ownViewing, ownProperty as property } from "../../checkers/properties/own-property.ts";
 import { explore } from "../../explorer/index.ts";
@@ -534,6 +534,95 @@ describe("right code holds", () => {
       if (message.kind === "ask") io.links.send(from, io.sign({ kind: "vote" }));
     });
     expect(outcomeOf({ module: signing })).toEqual(["holds", expect.not.stringContaining("Never received")]);
+  });
+});
+
+describe("a property that keeps a value of a process", () => {
+  const shrinking = {
+    ...election(),
+    disk: { entries: "log" },
+    init: () => ({ list: [1, 2, 3], table: { a: 1 }, map: new Map([[1, 1]]), fixed: [1] }),
+    upon: {
+      request: {
+        start(s: Any, io: Any) {
+          s.list.pop();
+          delete s.table.a;
+          s.map.clear();
+          io.disk.entries.append(1);
+          io.links.send(io.self, { kind: "again" });
+        },
+      },
+      links: { deliver: (_s: Any, io: Any) => void io.disk.entries.append(2) },
+    },
+  };
+  const alone = {
+    processes: [{ name: "a", stack: stack(shrinking, { links: network() }) }],
+    workload: () => [{ node: 0, calls: [{ request: "start", args: [] }] }],
+  };
+  const sizeOf = (value: Any): number => value.size ?? Object.keys(value).length;
+  const keeping = (read: (look: Any) => Any, differs = (a: Any, b: Any) => sizeOf(a) !== sizeOf(b)) => ({
+    ...alone,
+    properties: [
+      property<Any>({
+        id: "P",
+        kind: "safety",
+        text: "The size stays.",
+        init: () => ({ kept: null }),
+        inspect(s, look, report) {
+          const now = look.state(0, "") && read(look);
+          if (now === undefined) return;
+          report.premise();
+          if (s.kept !== null && differs(s.kept, now)) report.violated("it has changed");
+          s.kept = now;
+        },
+      }),
+    ],
+  });
+  const warning =
+    "P keeps a value in own.kept that a process changes later, so the old value is lost: keep clone(value).";
+
+  it.each([
+    ["a list", (look: Any) => look.state(0, "").list],
+    ["an object", (look: Any) => look.state(0, "").table],
+    ["a Map", (look: Any) => look.state(0, "").map],
+    ["a log", (look: Any) => look.log(0, "", "entries")?.entries],
+  ])("gets a warning for %s that changes, and is violated with a copy", (_, read) => {
+    expect(warningsOf(reportOf(keeping(read)))).toContain(warning);
+    expect(outcomeOf(keeping((look) => clone(read(look))))[0]).toBe("violated");
+  });
+
+  it("gets a warning for a view that is live", () => {
+    const changed = (s: Any, { after }: Any, report: Any) => {
+      report.premise();
+      if (after?.length < s.kept?.length) report.violated("it has shrunk");
+      s.kept = after;
+    };
+    const of = (look: Any, node: number) => look.state(node, "")?.list ?? null;
+    const viewer = ownViewing({ id: "P", text: "It never shrinks.", init: () => ({}), view: { of, changed } });
+    const report = reportOf({ ...alone, properties: [viewer] });
+    expect(warningsOf(report)).toContain(warning.replace("own.kept", "own.memory.kept"));
+  });
+
+  it("gets none from the explorer, which copies its state", () => {
+    const ready = prepared(
+      keeping(
+        (look) => look.state(0, "").list,
+        (a, b) => b.length > a.length,
+      ),
+    );
+    const warned = (isExplored: boolean) =>
+      JSON.stringify(audited<Any>(explore(ready), ready, { isExplored }).occurrences).includes("keeps");
+    expect([warned(false), warned(true)]).toEqual([true, false]);
+  });
+
+  it("gets none if the value never changes, or if it only compares identities", () => {
+    const fixed = keeping((look) => look.state(0, "").fixed);
+    const identical = keeping(
+      (look) => look.state(0, "").list,
+      (a, b) => a !== b,
+    );
+    for (const setup of [fixed, identical])
+      expect(outcomeOf(setup)).toEqual(["holds", expect.not.stringContaining("keeps")]);
   });
 });
 
