@@ -118,6 +118,8 @@ export interface ExploreReport {
   /** The deepest level of an incomplete search: its states, and how many were expanded. */
   readonly lastLevel?: { readonly states: number; readonly taken: number };
   readonly unfinished?: Unfinished | undefined;
+  /** A signal ended the search for safety or for liveness. */
+  readonly wasInterrupted?: true;
   /** As in `RunReport`. */
   readonly ownHandlers?: readonly string[] | undefined;
   /** Warnings have made verdicts undecided. */

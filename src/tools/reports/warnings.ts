@@ -19,7 +19,7 @@ const allWarnings = (report: RunReport): readonly string[] => [
   ...timeWarnings(report),
 ];
 
-const labelled = (text: string): string => `Warning: ${text}`;
+export const labelled = (text: string): string => `Warning: ${text}`;
 
 /** The warnings of a report, as sentences. Without strictness, there are none unless every property holds. */
 export const warningsOf = (report: RunReport): readonly string[] =>

@@ -27,6 +27,7 @@ import type { ExploreReport } from "../reports/reports.ts";
 import { type Prepared, UsageError } from "../simulator/index.ts";
 import { withViolation, writeTrace } from "../trace/index.ts";
 import { bugSearches } from "./bug-searches.ts";
+import { withInterruption } from "./interruption.ts";
 import type { Loaded } from "./loaded.ts";
 import { makingWorkloads, WorkloadsError } from "./making-workloads.ts";
 import { prepareTask } from "./prepare-task.ts";
@@ -164,7 +165,7 @@ const searchBug = (loaded: Loaded, task: ExploreTask, clock: SearchClock, site: 
   for (const { prepared, stages, options } of bugSearches(loaded, bug, task)) {
     const next = searchPrepared(loaded, prepared, { ...task, stages }, options, clock, site);
     if (report === undefined || next.violations.length > 0 || next.distinct > report.distinct) report = next;
-    if (next.violations.length > 0 || clock.isPast(1)) break;
+    if (next.violations.length > 0 || clock.isOver) break;
   }
   if (report === undefined)
     throw new UsageError(
@@ -187,10 +188,11 @@ export const searchStates = (loaded: Loaded, task: ExploreTask, site: SearchSite
   };
   const clock = new SearchClock(pulse, task.seconds);
   const bounds = loaded.exploration?.boundsOf(prepared.parameters);
-  const report =
+  const found =
     task.bug === undefined
       ? searchPrepared(loaded, prepared, task, { ...bounds, onViolation }, clock, site)
       : searchBug(loaded, task, clock, site);
+  const report = withInterruption(found, clock);
   const { bug } = loaded;
   if (bug === undefined) return report;
   const withBug = { ...report, bug: bugReportOf(bug) };
@@ -333,7 +335,7 @@ export const searchPacked = (
   const symmetry = task.symmetry && system.representatives !== undefined;
   const result = explorePacked(system, { ...bounds, symmetry });
   const { depth, complete, cut, bytes, open } = result;
-  return {
+  const report: ExploreReport = {
     scenario: id,
     title,
     model: null,
@@ -350,4 +352,5 @@ export const searchPacked = (
     bytes,
     seconds: clock.seconds,
   };
+  return withInterruption(report, clock);
 };

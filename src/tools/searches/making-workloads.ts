@@ -2,7 +2,7 @@ import { activities, activity } from "../../model/index.ts";
 import type { Prepared } from "../simulator/index.ts";
 import type { SearchClock } from "./search-clock.ts";
 
-/** The time was used up before all workloads were listed. */
+/** The time was used up, or a signal came, before all workloads were listed. */
 export class WorkloadsError extends Error {
   override readonly name: string = "WorkloadsError";
   readonly code: "TOO_MANY_WORKLOADS" = "TOO_MANY_WORKLOADS";
@@ -16,6 +16,7 @@ export const makingWorkloads = (prepared: Prepared, clock: SearchClock): Prepare
   const { setup } = prepared;
   let made = 0;
   const workload: typeof setup.workload = (draw) => {
+    if (clock.stopped && !clock.hasBegun) throw new WorkloadsError("interrupted before any state was searched");
     if (clock.isPast(1) && !clock.hasBegun)
       throw new WorkloadsError(
         `too many workloads: ${made} were listed before the time was used up, and no state was searched. Draw less in the workload, and draw the times before calls with draw.pause`,

@@ -200,6 +200,13 @@ describe("quorate explore", () => {
     expect(distinct).toBeGreaterThan(0);
   });
 
+  it("names an interruption, and gives no advice on limits", async () => {
+    const { stdout } = await interruptedSearch(["explore", "consensus/paxos-safety"]);
+    expect(stdout).toContain("the search is incomplete: interrupted");
+    expect(stdout).toContain("Interrupted (depth");
+    expect(stdout).not.toMatch(/time limit|: time|--seconds/i);
+  });
+
   it.each([
     [
       ["explore", "reference/two-phase"],

@@ -33,8 +33,17 @@ export const bugText = ({ name, change, changes, equivalent }: BugReport, termin
 export const missedBugClause = "The bug was not reproduced, so this search is undecided.";
 
 /** The text that replaces the verdicts if the bug was missed. `remedy` says how to search further. */
-export const missedBugText = (remedy: string, { paint, width }: Terminal): string =>
-  `${paint(wrapText(missedBugClause, width), "bold")}\n${wrapText(`${remedy} Another system model or other parameters may hide the bug.`, width)}`;
+export const missedBugText = (
+  { wasInterrupted }: { readonly wasInterrupted?: true },
+  remedy: string,
+  { paint, width }: Terminal,
+): string => {
+  const advice =
+    wasInterrupted === true
+      ? "The search was interrupted."
+      : `${remedy} Another system model or other parameters may hide the bug.`;
+  return `${paint(wrapText(missedBugClause, width), "bold")}\n${wrapText(advice, width)}`;
+};
 
 /** The known bugs of a scenario, each with the command that runs it. */
 export const bugListText = (

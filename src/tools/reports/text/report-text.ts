@@ -226,7 +226,7 @@ const fullParts = (report: RunReport, terminal: Terminal, file: QuotedWords): re
     headOf(searchedOf(report), terminal),
     ...(report.bug === undefined ? [] : [bugText(report.bug, terminal)]),
     missesBug(report)
-      ? missedBugText("Search longer with --runs or --seconds.", terminal)
+      ? missedBugText(report, "Search longer with --runs or --seconds.", terminal)
       : verdictLines(withoutRepeats(report), terminal, wasShrunk(report), happenedIn(report), warningLinesOf(report)),
     effortOf(report, terminal),
     ...(caveats.length === 0 ? [] : [caveats.map((text) => wrapText(text, terminal.width)).join("\n")]),

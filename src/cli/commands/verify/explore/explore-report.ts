@@ -56,9 +56,12 @@ const boundsLines = ({ bounds, verdicts }: ExploreReport, terminal: Terminal): r
   return limits.length === 0 ? [] : [dimmed(`Bounds: ${limits.join(" · ")}`, terminal)];
 };
 
+const endingOf = ({ cut, wasInterrupted }: ExploreReport): string | undefined =>
+  wasInterrupted === true ? "interrupted" : cut === null ? undefined : endings[cut];
+
 const extentText = (report: ExploreReport): string => {
-  const { distinct, generated, depth, complete, cut } = report;
-  const whole = complete ? "complete" : `incomplete: ${cut === null ? "" : endings[cut]}, ${coverageOf(report)}`;
+  const { distinct, generated, depth, complete } = report;
+  const whole = complete ? "complete" : `incomplete: ${endingOf(report) ?? ""}, ${coverageOf(report)}`;
   return `${grouped(distinct)} distinct, ${grouped(generated)} generated, depth ${depth}; ${whole}`;
 };
 
@@ -84,9 +87,9 @@ const verboseCounts = (report: ExploreReport, terminal: Terminal): readonly stri
 };
 
 const briefCounts = (report: ExploreReport, terminal: Terminal): readonly string[] => {
-  const { complete, cut, depth, seconds, unfinished } = report;
-  const whole = unfinished === undefined ? "complete search" : "complete search for safety";
-  const ending = complete ? whole : cut === null ? "incomplete search" : endings[cut];
+  const { complete, depth, seconds, unfinished, wasInterrupted } = report;
+  const whole = unfinished === undefined && wasInterrupted !== true ? "complete search" : "complete search for safety";
+  const ending = complete ? whole : (endingOf(report) ?? "incomplete search");
   const closing = sentenceOf(`${ending} (depth ${grouped(depth)}, ${seconds.toFixed(1)} s)`);
   return [...boundsLines(report, terminal), dimmed(`${closing} --verbose says more.`, terminal)];
 };
@@ -147,7 +150,7 @@ export const exploreText = (report: ExploreReport, terminal: Terminal, { file, i
   if (reach !== undefined) parts.push(reachOf(reach, terminal));
   parts.push(verdictsText(report, terminal));
   if (report.wasBugMissed === true)
-    parts.push(missedBugText("Raise the bounds or --seconds, or try `quorate run`.", terminal));
+    parts.push(missedBugText(report, "Raise the bounds or --seconds, or try `quorate run`.", terminal));
   parts.push((isVerbose ? verboseCounts : briefCounts)(report, terminal).join("\n"));
   if (violations.length === 0) parts.push(adviceText(report, terminal));
   if (reach?.outcome === "reached") parts.push(...violations.map(({ diagram }) => diagram.trimEnd()));

@@ -1,6 +1,7 @@
 import type { Verdict } from "../../../../tools/checkers/index.ts";
 import type { ExploreReport } from "../../../../tools/reports/reports.ts";
 import { occurrenceWarnings } from "../../../../tools/reports/text/occurrences-text.ts";
+import { labelled } from "../../../../tools/reports/warnings.ts";
 
 /** The doubts about the properties that hold. A counterexample says more than they do. */
 export const warningsOf = (report: ExploreReport): readonly string[] =>
@@ -10,8 +11,7 @@ export const warningsOf = (report: ExploreReport): readonly string[] =>
     ? occurrenceWarnings(report)
     : [];
 
-export const warningLinesOf = (report: ExploreReport): readonly string[] =>
-  warningsOf(report).map((text) => `Warning: ${text}`);
+export const warningLinesOf = (report: ExploreReport): readonly string[] => warningsOf(report).map(labelled);
 
 /** If there is a warning, no property holds. */
 export const strictly = (report: ExploreReport): ExploreReport => {
