@@ -237,7 +237,7 @@ export const tools = {
   "explorer: shared objects": {
     sources: ["src/tools/explorer/states/sharing", "src/tools/explorer/states/known-sharings"],
     works: "src/tools/explorer/states/sharing.test.ts: stay one object in a search",
-    refuses: "src/tools/explorer/states/sharing.test.ts: leave the verdict undecided",
+    refuses: "src/tools/explorer/states/sharing.test.ts: are one object for an invariant",
   },
   "explorer: liveness": {
     sources: ["src/tools/explorer/liveness/"],
