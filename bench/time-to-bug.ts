@@ -39,6 +39,8 @@ const parts = ["bugs", "cost", "rate", "deep"];
 if (part !== undefined && !parts.includes(part)) refuse(`--measure must be one of ${parts.join(", ")}, not "${part}".`);
 const measures = (name: string): boolean => part === undefined || part === name;
 
+if (part === "deep" && option("only") !== undefined) refuse("--measure deep has its own two bugs: leave out --only.");
+
 const matching = bugsOf(currentLab).filter(({ id, scenario }) => only.test(id) || only.test(scenario));
 const matchingScenarios = currentLab.scenarios.map(({ id }) => id).filter((id) => only.test(id));
 if (matching.length + matchingScenarios.length === 0)

@@ -6,7 +6,7 @@ import { baselineName, currentLab, type Lab } from "./labs.ts";
 import { reconfiguration } from "./reconfiguration.ts";
 import { seedsApart } from "./search.ts";
 
-/** The default of `quorate run`. */
+/** The default of `quorate run`, without its limit of ten seconds. */
 const runs = 5_000;
 
 const percentFound = (lab: Lab, scenario: AnyScenario, searches: number): number => {

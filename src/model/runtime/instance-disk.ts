@@ -1,6 +1,8 @@
 import { assert } from "../assert.ts";
 import type { LogIO, RecordIO } from "../contract/module.ts";
 import { type FileStore, hostFiles } from "../files/file-store.ts";
+import { copyInitial } from "../plain/copy-initial.ts";
+import { freeze } from "../plain/freeze.ts";
 import { type Append, entryAt, type LogImage, logImage, moduleImage } from "./disk-image.ts";
 import type { Instance } from "./instance.ts";
 import type { MachineContext } from "./machine-context.ts";
@@ -101,16 +103,32 @@ class HostFiles {
   }
 }
 
-const makeCell = (machine: MachineContext, instance: Instance, name: string, initial: unknown): object => {
+/** A record's initial value can't be changed in place, like a written one. The declared object may have other uses. */
+const frozenCopyOf = (initial: unknown): unknown => {
+  const copy = copyInitial(initial);
+  return copy === initial ? initial : freeze(copy);
+};
+
+const makeCell = (
+  machine: MachineContext,
+  instance: Instance,
+  name: string,
+  initial: unknown,
+  copiesInitial: boolean,
+): object => {
   if (initial === hostFiles) return new HostFiles(machine);
-  return initial === "log" ? new DiskLog(machine, instance, name) : new DiskRecord(machine, instance, name, initial);
+  if (initial === "log") return new DiskLog(machine, instance, name);
+  return new DiskRecord(machine, instance, name, copiesInitial ? frozenCopyOf(initial) : initial);
 };
 
 /** The declared records and logs of an instance, by name. */
-export const makeDisk = (machine: MachineContext, instance: Instance): object => {
+export const makeDisk = (machine: MachineContext, instance: Instance, copiesInitial: boolean): object => {
   const declared = instance.module.disk;
   if (declared === undefined) return {};
   return Object.fromEntries(
-    Object.entries(declared).map(([name, initial]) => [name, makeCell(machine, instance, name, initial)]),
+    Object.entries(declared).map(([name, initial]) => [
+      name,
+      makeCell(machine, instance, name, initial, copiesInitial),
+    ]),
   );
 };

@@ -15,6 +15,7 @@ export const makeIO = (
   machine: MachineContext,
   instance: Instance,
   ports: { readonly [port: string]: unknown },
+  copiesInitial: boolean,
 ): void => {
   instance.requests =
     instance.module.passesOn === undefined
@@ -30,7 +31,7 @@ export const makeIO = (
     self: instance.self,
     nodes: instance.nodes,
     incarnation: machine.incarnation,
-    disk: makeDisk(machine, instance),
+    disk: makeDisk(machine, instance, copiesInitial),
     timers: makeTimers(machine, instance),
     whenDurable: makeNotices(machine, instance),
     early: (send: () => void): void => {

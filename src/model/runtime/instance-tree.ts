@@ -177,7 +177,7 @@ export class InstanceTree {
     const ports: { [port: string]: unknown } = {};
     for (const [port, under] of Object.entries(below))
       ports[port] = this.#bind(instance, port, under, childPath(path, port), scope, group);
-    makeIO(this.#machine, instance, ports);
+    makeIO(this.#machine, instance, ports, this.#copiesInitial);
     return instance;
   }
 

@@ -87,7 +87,7 @@ type Missed<Input, Output> = Omit<LostUpdate<Input, Output>, "kind" | "witness">
 
 /** The ways in which the `missed` updates are known to come before the misfit, the most direct ones first. */
 const withWitnesses = <State, Input, Output>(
-  { misfit, order, precedes }: FailedPrefix<State, Input, Output>,
+  { misfit, order, called, precedes }: FailedPrefix<State, Input, Output>,
   missed: readonly Missed<Input, Output>[],
   isRead: (operation: Operation<Input, Output>) => boolean,
   successorOf: (update: Operation<Input, Output>) => Addition<Input, Output> | undefined,
@@ -101,7 +101,9 @@ const withWitnesses = <State, Input, Output>(
     const successor = isDirect ? undefined : successorOf(lost.update);
     if (isDirect) direct.push(lost);
     if (successor !== undefined) implied.push({ ...lost, successor });
-    if (at < lastRead) direct.push({ ...lost, witness: order[lastRead]! });
+    // A read doesn't tell which of two equal updates it has seen.
+    const hasTwin = called.some((one) => one !== lost.update && equalContent(one.input, lost.update.input));
+    if (at < lastRead && !hasTwin) direct.push({ ...lost, witness: order[lastRead]! });
   }
   return [...direct, ...implied].slice(0, candidatesMax);
 };

@@ -48,7 +48,9 @@ const unwrittenValue = (
   const ofKey = operations.filter(({ input }) => keyOf?.(input) === key);
   // Appends build values that no single operation names.
   if (ofKey.some((one) => inputOf(one).kind === "append")) return undefined;
-  const write = ofKey.find((one) => equalContent(inputOf(one).value, read.output));
+  const hasFailed = ({ input, output, returnedAt }: SourcedOperation): boolean =>
+    returnedAt !== undefined && register.access(input, output)?.kind === "differs";
+  const write = ofKey.find((one) => equalContent(inputOf(one).value, read.output) && !hasFailed(one));
   const subject = `${describeOperation(specification, read)} of ${processText(read.process)}`;
   if (write === undefined)
     return { sentence: `${subject} returns a value that was never written, unless by a call that failed` };

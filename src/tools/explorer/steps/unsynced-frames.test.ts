@@ -24,16 +24,24 @@ interface Protocol {
   readonly calls: readonly Handler[];
   /** What a process does on a message. By default, it indicates the message. */
   readonly deliver?: (io: Io, word: string, s: Shape["state"]) => void;
+  /** The initial value of the record `y`. */
+  readonly y?: unknown;
   readonly start?: Handler;
   readonly settled?: Handler;
   readonly faults?: Setup["faults"];
   readonly bounds?: Setup["bounds"];
 }
 
-const moduleOf = ({ calls, deliver = (io, word) => io.up.said(word), start, settled }: Protocol): Module<Shape> => ({
+const moduleOf = ({
+  calls,
+  deliver = (io, word) => io.up.said(word),
+  start,
+  settled,
+  y = 0,
+}: Protocol): Module<Shape> => ({
   name: "writer",
   source: "this test",
-  disk: { x: 0, y: 0, log: "log" },
+  disk: { x: 0, y: y as number, log: "log" },
   init: () => ({ count: 0 }),
   start: (s, io) => start?.(io, s),
   ...(settled && { settled: (s, io) => settled(io, s) }),
@@ -223,6 +231,15 @@ it("a change in place to what a disk holds is a violation, as in a run", () => {
   expect(search({ calls }, never, { crashesMax: 0 }).verdicts).toContainEqual(
     expect.objectContaining({ verdict: "violated", clause: expect.stringContaining("throws") }),
   );
+});
+
+it("a record's initial value can't be changed in place either", () => {
+  const initial: number[] = [];
+  const calls: readonly Handler[] = [(io) => void (io.disk.y.value as unknown as number[]).push(1)];
+  expect(search({ calls, y: initial }, never).verdicts).toContainEqual(
+    expect.objectContaining({ verdict: "violated", clause: expect.stringContaining("throws") }),
+  );
+  expect([initial, Object.isFrozen(initial)]).toEqual([[], false]);
 });
 
 it("the bounds say that a step is never cut short by a crash", () => {

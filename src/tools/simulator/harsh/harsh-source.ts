@@ -1,7 +1,7 @@
 import type { Edit } from "../../../model/index.ts";
 import type { RunSource } from "../engine/run-input.ts";
 import { byRoundEdit, isByRoundEdit } from "../faults/rounds/round-runs.ts";
-import { isTinyLimitsEdit } from "../scenario/tiny-limits.ts";
+import { isTinyLimitsEdit, tinyLimitsEdit } from "../scenario/tiny-limits.ts";
 import { isShapeEdit, type Shape, shapeEdit } from "./shapes/shape.ts";
 
 /** The name of the decision that makes a run harsh. Replay strings contain it, so it must not change. */
@@ -38,11 +38,12 @@ export const shapedSource = (seed: number, shape: Shape): RunSource => ({
 
 /** Whether an edit chooses the kind of run. A search makes such edits, and shrinking makes the others. */
 export const isSearchEdit = (edit: Edit): boolean =>
-  isHarshEdit(edit) || isByRoundEdit(edit) || isShapeEdit(edit) || isTinyLimitsEdit(edit);
+  isHarshEdit(edit) || isByRoundEdit(edit) || isShapeEdit(edit) || (isTinyLimitsEdit(edit) && edit.value === 1);
 
 /** The source of the run that a search made, given the edits of its shrunk counterexample. */
 export const unshrunkSource = (seed: number, edits: readonly Edit[]): RunSource => {
   const ofKind = edits.filter((edit) => isByRoundEdit(edit) || isShapeEdit(edit));
   const isPlain = ofKind.length === 0 && isPlainSeed(seed);
-  return { kind: "seed", seed, edits: [...(isPlain ? [] : [harshEdit]), ...ofKind, ...edits.filter(isTinyLimitsEdit)] };
+  const limits = edits.some(isTinyLimitsEdit) ? [tinyLimitsEdit] : [];
+  return { kind: "seed", seed, edits: [...(isPlain ? [] : [harshEdit]), ...ofKind, ...limits] };
 };

@@ -450,6 +450,25 @@ it("a set's answer is cut where it lacks the named element, not where it lacks o
   expect(texts.at(-1)).toContain("53, 54, 56");
 });
 
+it("a compare-and-set that fails is not named as a writer", async () => {
+  const calls = inTurn([
+    ["write", 1],
+    ["read", null, 3],
+    ["cas", [7, 3], false],
+  ]);
+  expect((await explained(calls, "cas-register")).sentence).toContain("never written");
+});
+
+it("a read is not said to have seen one of two equal updates", async () => {
+  const calls: readonly Call[] = [
+    { process: 0, f: "add", argument: 3, answer: undefined, outcome: "ok", start: 39, end: 70 },
+    { process: 1, f: "read", argument: null, answer: [3], outcome: "ok", start: 45, end: 67 },
+    { process: 3, f: "add", argument: 3, answer: undefined, outcome: "ok", start: 65, end: 89 },
+    { process: 2, f: "read", argument: null, answer: [], outcome: "ok", start: 68, end: 75 },
+  ];
+  expect((await explained(calls, "set")).sentence).not.toContain("had already seen");
+});
+
 it("a read of a value that is written only later is shown with that write", async () => {
   const { texts } = await explained(
     inTurn([

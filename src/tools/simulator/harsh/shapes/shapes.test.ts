@@ -7,7 +7,7 @@ import type { RunSource } from "../../engine/run-input.ts";
 import { isByRoundEdit } from "../../faults/rounds/round-runs.ts";
 import { prepare } from "../../scenario/prepare.ts";
 import type { Setup } from "../../scenario/scenario.ts";
-import { isTinyLimitsEdit } from "../../scenario/tiny-limits.ts";
+import { isTinyLimitsEdit, tinyLimitsEdit } from "../../scenario/tiny-limits.ts";
 import { searchedSource, shapedSource, unshrunkSource } from "../harsh-source.ts";
 import { aimDecision } from "../moments.ts";
 import { allShapes, type Shape, shapeEdit, shapesOf } from "./shape.ts";
@@ -106,6 +106,9 @@ describe.each(allShapes)("a run of %s", (shape) => {
       shapedSource(7, shape),
     ));
 });
+
+it("the original run has tiny limits even if shrinking has turned them off", () =>
+  expect(editsOf(unshrunkSource(57, [{ ...tinyLimitsEdit, value: 0 }]))).toEqual([tinyLimitsEdit]));
 
 it.each(["flips", "reigns"] as const)("the shrinker's decisions turn off every partition of %s", (shape) => {
   const edits = Array.from({ length: 256 }, (_, count) => ({ name: aimDecision, which: 0, count, value: 0 }));
