@@ -235,7 +235,7 @@ export const tools = {
     refuses: "src/tools/explorer/steps/unsynced-frames.test.ts",
   },
   "explorer: shared objects": {
-    sources: ["src/tools/explorer/states/sharing", "src/tools/explorer/states/known-sharings"],
+    sources: ["src/tools/explorer/states/sharing"],
     works: "src/tools/explorer/states/sharing.test.ts: stay one object in a search",
     refuses: "src/tools/explorer/states/sharing.test.ts: are one object for an invariant",
   },

@@ -12,13 +12,9 @@ import type {
 import { propertyErrorOf } from "../../simulator/engine/recorder.ts";
 import { Witness } from "../../simulator/occurrences/witness.ts";
 import type { Atoms } from "../states/atoms.ts";
-import { KnownSharings } from "../states/known-sharings.ts";
-import type { NodeImage } from "../states/node-image.ts";
 import { PairTable } from "../states/pair-table.ts";
-import { differenceText, restoreSharing, type Sharing, sharingOf } from "../states/sharing.ts";
-import { revive } from "../steps/local-sharings.ts";
+import { restoreSharing, type Sharing, sharingOf } from "../states/sharing.ts";
 import { rankAt, ranked } from "./event-ranks.ts";
-import { inspect } from "./inspection.ts";
 
 /** An event as properties see it, or a change in a process's view. It is plain data without a time or an event id. */
 export interface Observed {
@@ -43,8 +39,6 @@ interface Monitored {
   readonly port: string;
   exercised: number;
   readsTime: boolean;
-  /** Set if a step of the property depends on whether two equal objects are one. */
-  sharingRefusal: string | null;
   over: boolean;
   /**
    * Caches the event objects that are passed to the property, because creating an object with getters costs more than
@@ -59,16 +53,6 @@ interface MonitorState {
   /** One atom per property. */
   readonly states: readonly number[];
   readonly down: readonly NodeId[];
-}
-
-/** A step that a property has taken, so that it can be repeated with another sharing of its state. */
-interface PropertyStep {
-  readonly at: number;
-  readonly state: number;
-  /** The atom of the observed events, or the key of an inspection. */
-  readonly input: number | string;
-  readonly to: number;
-  readonly isViolated: boolean;
 }
 
 const readsTimeText = "the property reads the time, but exhaustive search has no clock";
@@ -116,8 +100,8 @@ export class Monitor {
   readonly #observed = new Map<number, readonly Observed[]>();
   /** The property states for which `end` is known to pass while every process is up. */
   #passed = new PairTable();
-  readonly #sharings = new KnownSharings();
-  readonly #steps: PropertyStep[] = [];
+  /** By the atom of a property's state, unless it shares nothing. */
+  readonly #sharings = new Map<number, Sharing>();
   readonly #clauses = new Map<string, string | null>();
 
   constructor(properties: readonly AnyProperty[], site: RunSite, atoms: Atoms) {
@@ -131,7 +115,6 @@ export class Monitor {
         port: property.port ?? "",
         exercised: 0,
         readsTime: false,
-        sharingRefusal: null,
         over: false,
         events: new Map(),
         prospects: new Map(),
@@ -202,9 +185,7 @@ export class Monitor {
   }
 
   get bytes(): number {
-    return (
-      this.#table.bytes + this.#passed.bytes + (this.#rows.length + this.#inspections.size + this.#steps.length) * 64
-    );
+    return this.#table.bytes + this.#passed.bytes + (this.#rows.length + this.#inspections.size) * 64;
   }
 
   /** How often the premise of a property occurred. A cached transition counts once. */
@@ -214,8 +195,7 @@ export class Monitor {
 
   /** Why a property gets no verdict, or null. */
   refusalOf(property: number): string | null {
-    const { readsTime, sharingRefusal } = this.#monitored[property]!;
-    return readsTime ? readsTimeText : sharingRefusal;
+    return this.#monitored[property]!.readsTime ? readsTimeText : null;
   }
 
   /** The initial monitor state. The processes in `down` do not count as correct. */
@@ -269,8 +249,9 @@ export class Monitor {
         const { property, over } = this.#monitored[at]!;
         if (over || !inspectsAll(property)) return state;
         const value = this.#revive(state);
-        this.#inspectOne(at, value, inspection, this.#report(at, violations));
-        return this.#finishStep(at, state, key, value, violations);
+        const report = this.#report(at, violations);
+        this.#guard(at, () => this.witness.returned(property, "inspect", property.inspect!(value, inspection, report)));
+        return this.#intern(property, value);
       });
       found = { to: this.#atoms.idOf("watch", { states, down: image.down } satisfies MonitorState), violations };
       this.#inspections.set(whole, found);
@@ -318,48 +299,10 @@ export class Monitor {
     );
   }
 
-  #revive(state: number, sharing: Sharing = this.#sharings.firstOf(state)): unknown {
+  #revive(state: number): unknown {
     const value = this.#atoms.valueOf(state);
-    restoreSharing([value], sharing);
+    restoreSharing([value], this.#sharings.get(state) ?? "");
     return value;
-  }
-
-  /** Interns the state after a step, and checks that no other sharing changes the result of a known step. */
-  #finishStep(at: number, state: number, input: number | string, value: unknown, found: readonly Violation[]): number {
-    const { property } = this.#monitored[at]!;
-    const to = this.#intern(property, value);
-    if (property.canonical !== undefined) return to;
-    this.#steps.push({ at, state, input, to, isViolated: found.some((violation) => violation.property === at) });
-    this.#sharings.addRow(state);
-    const { unchecked } = this.#sharings;
-    while (unchecked.length > 0) {
-      const { row, sharing } = unchecked.pop()!;
-      this.#repeat(this.#steps[row]!, sharing);
-    }
-    return to;
-  }
-
-  #repeat({ at, state, input, to, isViolated }: PropertyStep, sharing: Sharing): void {
-    const monitored = this.#monitored[at]!;
-    if (monitored.sharingRefusal !== null) return;
-    const value = this.#revive(state, sharing);
-    const clauses: string[] = [];
-    const report: Report = { premise: () => undefined, violated: (clause) => void clauses.push(clause) };
-    if (typeof input === "number") this.#feed(at, value, input, report);
-    else {
-      const images = input.split(",").map((local) => revive(this.#atoms.valueOf(Number(local)) as NodeImage));
-      this.#inspectOne(at, value, inspect(images), report);
-    }
-    if (this.#intern(monitored.property, value) === to && clauses.length > 0 === isViolated) return;
-    const pairsOf = (one: Sharing): readonly string[] =>
-      restoreSharing([this.#atoms.valueOf(state)], one).map((paths) => paths.join(" and "));
-    const difference = differenceText(pairsOf(this.#sharings.firstOf(state)), pairsOf(sharing));
-    monitored.sharingRefusal = `in the state of the property, ${difference}`;
-  }
-
-  #inspectOne(at: number, value: unknown, inspection: Inspection, report: Report): void {
-    const { property } = this.#monitored[at]!;
-    this.#guard(at, () => this.witness.returned(property, "inspect", property.inspect!(value, inspection, report)));
   }
 
   #relevantTo(at: number, observed: number): readonly Observed[] {
@@ -370,7 +313,7 @@ export class Monitor {
     });
   }
 
-  #feed(at: number, value: unknown, observed: number, report: Report, relevant = this.#relevantTo(at, observed)): void {
+  #feed(at: number, value: unknown, observed: number, report: Report, relevant: readonly Observed[]): void {
     const { property, events } = this.#monitored[at]!;
     const { count } = ranked(value);
     this.#guard(at, () => {
@@ -395,7 +338,7 @@ export class Monitor {
     this.#feed(at, value, observed, report, relevant);
     // A run may end after any step, so the `end` check runs now.
     const isBroken = (): boolean => violations.some(({ property: broken }) => broken === at);
-    const after = this.#finishStep(at, state, observed, value, violations);
+    const after = this.#intern(property, value);
     if (property.end === undefined || isBroken()) return after;
     // Many transitions lead to the same property state, so run the `end` check only once per state.
     if (down.length === 0 && this.#passed.get(after, at) !== 0) return after;
@@ -408,8 +351,11 @@ export class Monitor {
   #intern(property: Property, value: unknown): number {
     const canonical = property.canonical === undefined ? value : property.canonical(value);
     try {
-      const state = this.#atoms.idOf(property.id, ranked(canonical).value, canonical !== value);
-      if (property.canonical === undefined) this.#sharings.reach(state, sharingOf([value]));
+      // States that differ in their sharing get different atoms.
+      const sharing = property.canonical === undefined ? sharingOf([value]) : "";
+      const kind = sharing === "" ? property.id : `${property.id}, sharing ${sharing}`;
+      const state = this.#atoms.idOf(kind, ranked(canonical).value, canonical !== value);
+      if (sharing !== "") this.#sharings.set(state, sharing);
       return state;
     } catch (thrown) {
       // The table names a value by its own layout.

@@ -91,11 +91,12 @@ const deduplicate = (origins: readonly InitialState[]): readonly InitialState[] 
   return [...byKey.values()];
 };
 
-const brokenInvariants = (exploration: Exploration, { locals, monitor: state }: InitialState): readonly Violation[] => {
-  const { local, monitor } = exploration;
-  if (!monitor.inspects) return [];
-  const images = locals.map((each) => local.imageOf(each));
-  return monitor.inspect(state, locals.join(), exploration.inspect(images)).violations;
+/** A property may remember what it sees in the initial state. */
+const inspected = ({ local, monitor, inspect }: Exploration, booted: InitialState): InitialState => {
+  if (!monitor.inspects) return booted;
+  const images = booted.locals.map((each) => local.imageOf(each));
+  const { to, violations } = monitor.inspect(booted.monitor, booted.locals.join(), inspect(images));
+  return { ...booted, monitor: to, violations: [...booted.violations, ...violations] };
 };
 
 /** Boots the remaining processes recursively, and appends every resulting state to `origins`. */
@@ -104,7 +105,7 @@ const bootFrom = (exploration: Exploration, before: InitialState, origins: Initi
   const { unborn, locals } = before;
   const node = locals.length;
   if (node === unborn.length) {
-    origins.push({ ...before, violations: [...before.violations, ...brokenInvariants(exploration, before)] });
+    origins.push(inspected(exploration, before));
     return;
   }
   const state = local.stateOf(unborn[node]!);

@@ -120,9 +120,9 @@ describe("two references to one object", () => {
 
   it.each([
     { init: joined, calls: [idle, push], verdict: "violated" },
-    { init: apart, calls: [alias, push], verdict: "unknown" },
+    { init: apart, calls: [alias, push], verdict: "violated" },
     { init: apart, calls: [idle, push], verdict: "holds" },
-  ])("in the state of a property stay one, or leave the verdict undecided: case %#", ({ init, calls, verdict }) => {
+  ])("in the state of a property stay one: case %#", ({ init, calls, verdict }) => {
     const checked = property<State>({
       id: "P",
       kind: "safety",
@@ -137,4 +137,21 @@ describe("two references to one object", () => {
     });
     expect(explored({ clients: [[idle, push]], checked }).verdict).toBe(verdict);
   });
+});
+
+it("a property remembers what it has seen in the initial state", () => {
+  const checked = property<{ length: number }>({
+    id: "G",
+    kind: "safety",
+    text: "a never shrinks.",
+    init: () => ({ length: 0 }),
+    inspect(own, look, report) {
+      const { length } = (look.state(0, "") as State).a;
+      report.premise();
+      if (length < own.length) report.violated("a has shrunk", look.event);
+      own.length = length;
+    },
+  });
+  const init = (): State => ({ a: [1], b: [] });
+  expect(explored({ init, clients: [[(s) => void s.a.pop()]], checked }).verdict).toBe("violated");
 });

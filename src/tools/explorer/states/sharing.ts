@@ -40,56 +40,40 @@ export const sharingOf = (roots: readonly unknown[]): Sharing => {
 };
 
 /** Replaces each direct part of a value in place, in the order of `partsOf`. */
-const replaceParts = (value: object, replace: (part: unknown, name: string) => unknown): void => {
+const replaceParts = (value: object, replace: (part: unknown) => unknown): void => {
   if (Array.isArray(value)) {
-    for (let at = 0; at < value.length; at++) if (isObject(value[at])) value[at] = replace(value[at], `[${at}]`);
+    for (let at = 0; at < value.length; at++) if (isObject(value[at])) value[at] = replace(value[at]);
   } else if (isMap(value)) {
     const map = value as Map<unknown, unknown>;
     const entries = [...map];
     map.clear();
-    for (const [key, item] of entries)
-      map.set(replace(key, ".keys()"), replace(item, `.get(${isObject(key) ? "…" : String(key)})`));
+    for (const [key, item] of entries) map.set(replace(key), replace(item));
   } else if (isSet(value)) {
     const set = value as Set<unknown>;
     const items = [...set];
     set.clear();
-    for (const item of items) set.add(replace(item, ".values()"));
+    for (const item of items) set.add(replace(item));
   } else if (!isUint8Array(value)) {
     const table = value as { [key: string]: unknown };
-    for (const key of Object.keys(table)) if (isObject(table[key])) table[key] = replace(table[key], `.${key}`);
+    for (const key of Object.keys(table)) if (isObject(table[key])) table[key] = replace(table[key]);
   }
 };
 
-/** The paths of two references to one object. */
-type SharedPart = readonly [first: string, second: string];
-
-/** Gives fresh copies of the roots the sharing of their originals, in place. Returns the references that it joined. */
-export const restoreSharing = (roots: readonly unknown[], sharing: Sharing): readonly SharedPart[] => {
-  if (sharing === "") return [];
+/** Gives fresh copies of the roots the sharing of their originals, in place. */
+export const restoreSharing = (roots: readonly unknown[], sharing: Sharing): void => {
+  if (sharing === "") return;
   const firstOf = new Map(sharing.split(",").map((pair) => pair.split(":").map(Number) as [number, number]));
-  const met: { readonly value: object; readonly path: string }[] = [];
-  const joined: SharedPart[] = [];
-  const visit = (value: unknown, path: string): unknown => {
-    if (!isObject(value) || joined.length === firstOf.size) return value;
-    const at = firstOf.get(met.push({ value, path }) - 1);
+  const met: object[] = [];
+  let joined = 0;
+  const visit = (value: unknown): unknown => {
+    if (!isObject(value) || joined === firstOf.size) return value;
+    const at = firstOf.get(met.push(value) - 1);
     if (at === undefined) {
-      replaceParts(value, (part, name) => visit(part, path + name));
+      replaceParts(value, visit);
       return value;
     }
-    joined.push([met[at]!.path, path]);
-    return met[at]!.value;
+    joined++;
+    return met[at];
   };
-  for (const root of roots) visit(root, "s");
-  return joined;
-};
-
-const pairsShownMax = 3;
-
-/** Explains that a step tells two sharings apart. Each is given as its pairs of paths, such as "s.a and s.b". */
-export const differenceText = (these: readonly string[], those: readonly string[]): string => {
-  const differing = [...these, ...those].filter((pair) => these.includes(pair) !== those.includes(pair));
-  return (
-    `${differing.slice(0, pairsShownMax).join(", or ")} are one object in some runs and two equal objects in others, ` +
-    "and a later step depends on which. Store a copy in one of the two places"
-  );
+  for (const root of roots) visit(root);
 };
