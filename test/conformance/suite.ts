@@ -56,7 +56,14 @@ export const conformance = (
     elsewhere = [],
     seeds = seedsByDefault,
     lawSeeds = lawSeedsByDefault,
-  }: { readonly elsewhere?: readonly string[]; readonly seeds?: number; readonly lawSeeds?: number } = {},
+    probable = [],
+  }: {
+    readonly elsewhere?: readonly string[];
+    readonly seeds?: number;
+    readonly lawSeeds?: number;
+    /** The scenarios that hold only with high probability. They keep fixed seeds. */
+    readonly probable?: readonly string[];
+  } = {},
 ): void => {
   const reached = new Set<string>();
   for (const scenario of scenarios as unknown as readonly Scenario[]) {
@@ -66,7 +73,8 @@ export const conformance = (
           const prepared = prepare(scenario as unknown as AnyScenario, {}, model);
           // The test for hidden state, below, covers frozen messages.
           const laws = { rebuild: false, freeze: false };
-          const { verdicts, struck, marks } = searchThatMustHold(prepared, { runs: seeds, cover: "outside", laws });
+          const search = probable.includes(scenario.id) ? runCampaign : searchThatMustHold;
+          const { verdicts, struck, marks } = search(prepared, { runs: seeds, cover: "outside", laws });
           for (const mark of marks.keys()) reached.add(mark);
           expect(verdicts.length).toBeGreaterThan(0);
           expect(

@@ -1,4 +1,4 @@
 import { conformance } from "../../../../test/conformance/suite.ts";
 import { byzantineScenarios } from "./scenarios.ts";
 
-conformance(byzantineScenarios);
+conformance(byzantineScenarios, { probable: ["byzantine/proof-of-work"] });

@@ -33,8 +33,9 @@ describe("Raft in every order of events", () => {
       broken: [],
     });
     const orbits = search(oneTerm, {});
-    const reduced = search(oneTerm, { symmetry: false, reduction: true });
-    const both = search(oneTerm, { reduction: true });
+    // With `true`, a search this small may skip the reduction.
+    const reduced = search(oneTerm, { symmetry: false, reduction: {} });
+    const both = search(oneTerm, { reduction: {} });
     for (const one of [orbits, reduced, both]) expect(judged(one)).toEqual(judged(all));
     expect(orbits.standsFor!.distinct).toBe(all.distinct);
     expect(both.standsFor!.distinct).toBe(reduced.distinct);
