@@ -1,4 +1,4 @@
 import { conformance } from "../../../../test/conformance/suite.ts";
 import { clocksScenarios } from "./scenarios.ts";
 
-conformance(clocksScenarios);
+conformance(clocksScenarios, { probable: ["clocks/ntp-discipline"] });

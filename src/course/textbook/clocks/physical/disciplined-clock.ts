@@ -93,6 +93,9 @@ const readingOf = (s: DisciplineState, io: Io): number => {
  * distorts durations being measured on this clock. From 1,000 s on, the clock reports a panic and stops correcting,
  * because then a fault elsewhere is more likely than a wrong clock.
  *
+ * A reply is matched with its request by t1. If the time of day is set back by exactly the time between two requests,
+ * a late reply to the first passes for a reply to the second, and the clock is off by that time until the next exchange.
+ *
  * Source: Mills 1991, Internet Time Synchronization; Kleppmann, Distributed Systems, lecture 3.
  */
 export const disciplinedClock = ({

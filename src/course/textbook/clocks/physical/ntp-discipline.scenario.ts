@@ -43,6 +43,10 @@ export const ntpDisciplineScenario: AnyScenario = scenario({
       id: "exact-timings",
       text: "What is timed on the disciplined clock is what passed. A step while the timing runs is measured too: time things on the monotonic clock.",
     },
+    {
+      id: "NTPD2-always",
+      text: "A bounded error if the clock is set back by exactly the time between two requests. Both then have the same t1, and a late reply to the first passes for a reply to the second. A rare run shows this.",
+    },
   ],
   labels: clockLabels,
   parameters: {
