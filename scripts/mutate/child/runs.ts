@@ -20,6 +20,8 @@ const subjects = new Map(
   ),
 );
 
+const atLoad = takeCoverage();
+
 type Found = Pick<Violation, "property" | "clause">;
 
 /** A mutant gets few runs, so its seeds begin after `usualRuns`, where a search has all kinds of run. */
@@ -76,7 +78,8 @@ const search = (mutant: number, tallies: readonly Tally[], seconds: number): voi
       if (infected.includes(mutant)) tally.infected++;
     }
     if (violation !== undefined) {
-      const original = withMutant(-1, () => violationIn(label, seed));
+      // What a mutant has changed while the modules were loading can't be turned off again.
+      const original = atLoad.infected.includes(mutant) ? undefined : withMutant(-1, () => violationIn(label, seed));
       if (original === undefined)
         return send({ kind: "found", text: describe(label, seed, violation), threw: violation.property === thrownId });
       send({ kind: "original fails", text: describe(label, seed, original) });
@@ -90,7 +93,6 @@ const search = (mutant: number, tallies: readonly Tally[], seconds: number): voi
 };
 
 limitCpuTime();
-takeCoverage();
 if (job.kind === "runs") search(job.mutant, job.tallies, job.seconds);
 else if (job.kind === "profile runs")
   for (const label of subjects.keys()) if (!job.done.includes(label)) profile(label, new Set(job.mutants));
