@@ -79,7 +79,7 @@ const search = (mutant: number, tallies: readonly Tally[], seconds: number): voi
     }
     if (violation !== undefined) {
       // What a mutant has changed while the modules were loading can't be turned off again.
-      const original = atLoad.infected.includes(mutant) ? undefined : withMutant(-1, () => violationIn(label, seed));
+      const original = atLoad.reached.includes(mutant) ? undefined : withMutant(-1, () => violationIn(label, seed));
       if (original === undefined)
         return send({ kind: "found", text: describe(label, seed, violation), threw: violation.property === thrownId });
       send({ kind: "original fails", text: describe(label, seed, original) });
