@@ -7,7 +7,6 @@ import { tmpdir } from "node:os";
 import { extname, join } from "node:path";
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, expect } from "vitest";
-import { until } from "../support/until.ts";
 import { quorate } from "./browser.ts";
 
 const types: Record<string, string> = { ".html": "text/html", ".js": "text/javascript", ".css": "text/css" };
@@ -45,20 +44,11 @@ export const write = async (page: Page, text: string): Promise<void> => {
   await page.keyboard.insertText(text);
 };
 
-/** On a busy machine, a whole grade takes longer than one wait may. So each wait is for the end of one more test. */
-const untilGraded = async (page: Page): Promise<void> => {
-  const isDone = () => page.locator(".score[data-state=done]:not(:has-text('last change'))").isVisible();
-  const progress = () => page.locator(".score").textContent();
-  while (!(await isDone())) {
-    const before = await progress();
-    await until(async () => (await progress()) !== before || isDone());
-  }
-};
-
 /** Presses “Check”, and waits for all tests. Returns the score, and the outcome of each test that has points. */
 export const check = async (page: Page): Promise<{ score: number; outcomes: Record<string, string | null> }> => {
   await press(page, "Check");
-  await untilGraded(page);
+  // The grader bounds its own steps, and on a busy machine even one test outlasts the usual wait.
+  await page.locator(".score[data-state=done]:not(:has-text('last change'))").waitFor({ timeout: 0 });
   await press(page, "Tests");
   const rows = await page.locator("[data-test]:not([data-test=processes])").all();
   const outcomes = rows.map(async (row) => [
