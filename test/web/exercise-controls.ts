@@ -5,6 +5,7 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { extname, join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, expect } from "vitest";
 import { quorate } from "./browser.ts";
@@ -48,7 +49,8 @@ export const write = async (page: Page, text: string): Promise<void> => {
 export const check = async (page: Page): Promise<{ score: number; outcomes: Record<string, string | null> }> => {
   await press(page, "Check");
   // The grader bounds its own steps, and on a busy machine even one test outlasts the usual wait.
-  await page.locator(".score[data-state=done]:not(:has-text('last change'))").waitFor({ timeout: 0 });
+  const graded = page.locator(".score[data-state=done]:not(:has-text('last change'))");
+  while (!(await graded.isVisible())) await sleep(100);
   await press(page, "Tests");
   const rows = await page.locator("[data-test]:not([data-test=processes])").all();
   const outcomes = rows.map(async (row) => [
