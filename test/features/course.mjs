@@ -201,6 +201,7 @@ export const course = {
         "says that a variable outside the state is reset",
         "imports a finished protocol",
         "shares a global",
+        "shows a run of a loop that stops the timing",
         "exports its own scenario",
         "reads the real clock",
         "never responds",

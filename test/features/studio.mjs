@@ -103,6 +103,7 @@ export const studio = {
       "an endless loop fails",
       "a clock fails",
       "the network fails",
+      "with a replaced method fails",
       "the site's Node lacks",
       "a change of a global object",
       "the lab's Raft only by an import",
