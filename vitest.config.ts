@@ -97,8 +97,8 @@ export default defineConfig({
           include: filesOf("web"),
           testTimeout: 900_000,
           hookTimeout: 900_000,
-          // This also limits the waits of Playwright.
-          expect: withProcesses.expect,
+          // This also limits the waits of Playwright. One test of a grade takes a CPU minute to confirm a livelock.
+          expect: { poll: { timeout: 300_000 } },
           // One browser keeps about one and a half cores busy.
           maxWorkers: 2,
           sequence: { groupOrder: 4 },

@@ -5,9 +5,9 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { extname, join } from "node:path";
-import { setTimeout as sleep } from "node:timers/promises";
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, expect } from "vitest";
+import { until } from "../support/until.ts";
 import { quorate } from "./browser.ts";
 
 const types: Record<string, string> = { ".html": "text/html", ".js": "text/javascript", ".css": "text/css" };
@@ -45,12 +45,20 @@ export const write = async (page: Page, text: string): Promise<void> => {
   await page.keyboard.insertText(text);
 };
 
+/** On a busy machine, a whole grade takes longer than one wait may. So each wait is for the end of one more test. */
+const untilGraded = async (page: Page): Promise<void> => {
+  const isDone = () => page.locator(".score[data-state=done]:not(:has-text('last change'))").isVisible();
+  const progress = () => page.locator(".score").textContent();
+  while (!(await isDone())) {
+    const before = await progress();
+    await until(async () => (await progress()) !== before || isDone());
+  }
+};
+
 /** Presses “Check”, and waits for all tests. Returns the score, and the outcome of each test that has points. */
 export const check = async (page: Page): Promise<{ score: number; outcomes: Record<string, string | null> }> => {
   await press(page, "Check");
-  // The grader bounds its own steps, and on a busy machine even one test outlasts the usual wait.
-  const graded = page.locator(".score[data-state=done]:not(:has-text('last change'))");
-  while (!(await graded.isVisible())) await sleep(100);
+  await untilGraded(page);
   await press(page, "Tests");
   const rows = await page.locator("[data-test]:not([data-test=processes])").all();
   const outcomes = rows.map(async (row) => [
