@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect, it } from "vitest";
+import type { NodeId } from "../../src/model/index.ts";
 import { eventually } from "../e2e/processes/replica-processes.ts";
 import { EtcdCluster } from "./cluster.ts";
 import { ApiServer } from "./kubernetes/api-server.ts";
@@ -10,6 +11,23 @@ import { Running } from "./run.ts";
 
 const seconds = 90;
 
+/**
+ * Waits as the manual tells an operator to. A replica that is still catching up is slow to confirm writes, so stopping
+ * another would leave the leader without a majority.
+ */
+const untilCaughtUp = async (id: NodeId, cluster: EtcdCluster): Promise<void> => {
+  await using client = await cluster.processes.client();
+  let committed = Number.POSITIVE_INFINITY;
+  await eventually(`replica ${id} has caught up`, async () => {
+    const reports = await client.connection.status();
+    const applied = reports.get(id)?.applied ?? 0;
+    // The writes go on, so compare with the leader's previous report.
+    if (applied >= committed) return true;
+    committed = reports.values().find((report) => report?.role === "leader")?.commit ?? committed;
+    return false;
+  });
+};
+
 /** Restarts every replica in each round. The pause lets clients reconnect, which they try ever more rarely. */
 const restartUntil = async (isDone: () => boolean, cluster: EtcdCluster): Promise<number> => {
   let restarts = 0;
@@ -17,6 +35,7 @@ const restartUntil = async (isDone: () => boolean, cluster: EtcdCluster): Promis
     await sleep(4_000);
     await cluster.processes.end(restarts % 3, "SIGTERM");
     await cluster.processes.startOne(restarts % 3);
+    await untilCaughtUp(restarts % 3, cluster);
   }
   return restarts;
 };
