@@ -3,7 +3,7 @@ import { ensure, ensureEqual, forSeeds, takeAction } from "../../../../test/supp
 import { counterMachine } from "../../../course/service-scenarios/replication/counter.ts";
 import type { Draw } from "../../../tools/simulator/index.ts";
 import { configurationOf } from "../../consensus/raft/index.ts";
-import { coordinationFeature, type Entry, featureOfStored, floorOfStored } from "../entry.ts";
+import { coordinationFeature, type Entry, featureOfStored, floorOfStored, hashCostsFeature } from "../entry.ts";
 import type { ToClient } from "../service-messages.ts";
 import { PlayedLog } from "../test-support/played-log.ts";
 import { epochsFeature, type Restore } from "../timeline.ts";
@@ -125,7 +125,7 @@ class Run {
     const id = ++this.#last;
     const { kind } = action;
     const act = () => log.node.request("operate", id, action);
-    const isImplied = kind === "enable" && action.feature === coordinationFeature && this.committedEpochs.length > 0;
+    const isImplied = kind === "enable" && action.feature !== "other";
     const isSupported =
       kind === "restore" ? this.canRestore : kind !== "enable" || isImplied || this.allKnow(action.feature);
     if (kind === "restore" && isSupported) {
@@ -250,7 +250,7 @@ const drawAction = (draw: Draw): OperatorAction =>
     { kind: "transfer", to: 1 },
     { kind: "change members", change: {} },
     { kind: "address", member: 1, address: null },
-    { kind: "enable", feature: draw.pick("feature", [coordinationFeature, "other"]) },
+    { kind: "enable", feature: draw.pick("feature", [coordinationFeature, hashCostsFeature, "other"]) },
     { kind: "restore", restore: drawRestore(draw) },
   ]);
 

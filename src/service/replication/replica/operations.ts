@@ -1,16 +1,20 @@
 import type { NodeId } from "../../../model/index.ts";
-import { coordinationFeature } from "../entry.ts";
+import { coordinationFeature, hashCostsFeature } from "../entry.ts";
 import { isPending, type Restore } from "../timeline.ts";
 import { canRestore, takeRestore } from "./epochs.ts";
 import type { Replica, ReplicaIO, Settings } from "./replica-options.ts";
 import type { OperationRefusal, OperatorAction } from "./replica-port.ts";
 import { everyMemberKnows } from "./replica-state.ts";
 
+/**
+ * The handshake refuses a peer that lacks one of these features. So enabling one needs no announcement, which a member
+ * that is down could not make.
+ */
+const featuresOfEveryMember: readonly string[] = [coordinationFeature, hashCostsFeature];
+
 const enable = (s: Replica, io: ReplicaIO, request: number, feature: string): void => {
-  // A replica forgets on restart which features its peers announced. But if the log has an epoch entry, the members
-  // support epochs, and every release that does also supports the coordination feature.
-  const isImplied = feature === coordinationFeature && s.timeline !== null;
-  if (!isImplied && !everyMemberKnows(s, io.self, feature)) return endOperation(s, io, request, "unsupported");
+  const isSupported = featuresOfEveryMember.includes(feature) || everyMemberKnows(s, io.self, feature);
+  if (!isSupported) return endOperation(s, io, request, "unsupported");
   io.log.propose(request, { kind: "enable", timeMs: s.timeMs, feature });
 };
 
