@@ -6,18 +6,8 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { cpus, loadavg } from "node:os";
 import { join } from "node:path";
-import {
-  type ConsistencyModel,
-  checkCausalConsistency,
-  checkLinearizability,
-  checkListAppend,
-  checkRecorded,
-  checkRegisters,
-  guessModel,
-  historyModels,
-  readHistory,
-  specifications,
-} from "quorate/check";
+import { type ConsistencyModel, checkLinearizability, checkRecorded, readHistory, specifications } from "quorate/check";
+import { checkCausalConsistency, checkListAppend, checkRegisters, guessModel, historyModels } from "#tools";
 import { type ClientLoad, type ClientMix, clientHistory } from "./client-history.ts";
 import { type ListAppendLoad, listAppendHistory, registerHistory } from "./list-append-history.ts";
 import { objectHistory } from "./object-history.ts";

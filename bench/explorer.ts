@@ -4,10 +4,11 @@
 // machine, trust the CPU-time rates rather than the wall-clock rates.
 
 import { cpus, loadavg } from "node:os";
-import { type ExploreOptions, explore, paxosReference } from "quorate/explore";
+import { type ExploreOptions, explore } from "quorate/explore";
 import type { SystemModel } from "quorate/model";
 import { findScenario } from "quorate/scenarios";
 import { type AnyScenario, prepare } from "quorate/simulate";
+import { paxosReference } from "#tools";
 import { measurementsText } from "./support/measurement.ts";
 import { option } from "./support/options.ts";
 import { staterightMeasurements } from "./support/stateright.ts";

@@ -11,14 +11,8 @@ import { cpus, loadavg, tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { type Log, type Module, type NodeId, type Port, type Sessions, stack } from "quorate/model";
-import {
-  freePorts,
-  hostSessions,
-  issueCertificates,
-  NodeHost,
-  type NodeHostMetrics,
-  type Security,
-} from "quorate/node";
+import { hostSessions, issueCertificates, NodeHost, type NodeHostMetrics, type Security } from "quorate/node";
+import { freePorts } from "#internals";
 import { option } from "./support/options.ts";
 
 interface Entry {

@@ -1,4 +1,4 @@
-import type { ListAppendOperation, ListAppendTransaction, RegisterTransaction } from "quorate/check";
+import type { ListAppendOperation, ListAppendTransaction, RegisterTransaction } from "#tools";
 
 /** The parameters of a generated list-append history. */
 export interface ListAppendLoad {

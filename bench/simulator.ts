@@ -12,7 +12,6 @@ import {
   type Nothing,
   network,
   type Sessions,
-  seeded,
   stack,
 } from "quorate/model";
 import {
@@ -20,13 +19,13 @@ import {
   bestEffortBroadcast,
   eagerReliableBroadcast,
   increasingTimeout,
-  logIgnored,
   perfectLink,
   type ReplicatedLog,
   raft,
   waitingCausalBroadcast,
 } from "quorate/protocols";
-import { dialsOf, EventHeap, type HashCover, type Script, Simulation } from "quorate/simulate";
+import type { Script } from "quorate/simulate";
+import { dialsOf, EventHeap, type HashCover, logIgnored, Simulation, seeded } from "#tools";
 import { figure, type Measurement, measurementsText } from "./support/measurement.ts";
 import { option } from "./support/options.ts";
 import { median } from "./support/processor-time.ts";

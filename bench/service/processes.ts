@@ -1,6 +1,6 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
-import { freePorts } from "quorate/node";
+import { freePorts } from "#internals";
 
 export const freePort = async (): Promise<number> => (await freePorts(1))[0]!;
 

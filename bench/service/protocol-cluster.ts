@@ -1,7 +1,6 @@
 import { join } from "node:path";
 import { KeyValueClient } from "quorate/client";
-import { makeLocalCluster } from "quorate/node";
-import { readClusterFile, replicaNodeOptions } from "#internals";
+import { makeLocalCluster, readClusterFile, replicaNodeOptions } from "#internals";
 import { cpuSeconds, start, terminate } from "./processes.ts";
 
 export type Consensus = "raft" | "pbft";

@@ -1,8 +1,8 @@
 import type { ChildProcess } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { type CertificateFiles, makeLocalCluster, readLocalCluster } from "quorate/node";
-import { etcdReplicaNodeOptions, replicaNodeOptions } from "#internals";
+import type { CertificateFiles } from "quorate/node";
+import { etcdReplicaNodeOptions, makeLocalCluster, readLocalCluster, replicaNodeOptions } from "#internals";
 import { awaitApplied } from "./catch-up.ts";
 import { freePort, start } from "./processes.ts";
 import type { LoopStalls, SystemOptions } from "./system.ts";

@@ -4,7 +4,8 @@
 import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { checkRecorded, historyModels, readHistory } from "quorate/check";
+import { checkRecorded, readHistory } from "quorate/check";
+import { historyModels } from "#tools";
 import { figure, type Measurement } from "./measurement.ts";
 import { peerProgram } from "./options.ts";
 

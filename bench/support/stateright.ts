@@ -3,8 +3,9 @@
 import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { explore, paxosReference, singleCopyReference } from "quorate/explore";
+import { explore } from "quorate/explore";
 import { prepare } from "quorate/simulate";
+import { paxosReference, singleCopyReference } from "#tools";
 import { figure, type Measurement } from "./measurement.ts";
 import { option, peerProgram } from "./options.ts";
 import { withProcessorTime } from "./processor-time.ts";

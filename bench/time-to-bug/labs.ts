@@ -3,14 +3,14 @@ import { execFileSync, spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
-import * as scenarios from "quorate/scenarios";
-import * as simulate from "quorate/simulate";
+import { findScenario, scenarios } from "quorate/scenarios";
+import { prepare, runCampaign, runOnce } from "quorate/simulate";
 import { build } from "rolldown";
+import { mutants, raftExercises } from "#tools";
 
-export type Lab = Pick<typeof scenarios, "mutants" | "scenarios" | "raftExercises" | "findScenario"> &
-  Pick<typeof simulate, "prepare" | "runCampaign" | "runOnce">;
+export const currentLab = { mutants, scenarios, raftExercises, findScenario, prepare, runCampaign, runOnce };
 
-export const currentLab: Lab = { ...scenarios, ...simulate };
+export type Lab = typeof currentLab;
 
 export const baselineName = "0.5.0";
 export const baselineCommit = "410c4f11";

@@ -4,8 +4,7 @@ import { join } from "node:path";
 import { rolldown } from "rolldown";
 import { dts } from "rolldown-plugin-dts";
 import { externalPackages } from "./bundled-packages.mjs";
-import { markDeprecated } from "./deprecations.mjs";
-import { exportedEntries, root, typedEntries } from "./entries.mjs";
+import { root, typedEntries } from "./entries.mjs";
 import { inputOf, namesOf, output, removeOthers } from "./output.mjs";
 
 /** Passes on the compiler's maps, so that "go to definition" ends in src/. */
@@ -37,5 +36,4 @@ export async function writeDeclarations() {
     plugins: [declarationMaps, dts({ dtsOnly: true, sourcemap: true, tsconfig: false }), docstringsInPlace],
   });
   removeOthers("declarations", namesOf((await bundle.write(output)).output));
-  for (const entry of exportedEntries) markDeprecated(entry.slice("entries/".length));
 }

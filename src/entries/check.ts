@@ -2,9 +2,9 @@
  * The entry `quorate/check`: verdicts on recorded histories, and the properties of every protocol.
  */
 
-// Verdicts and their strength.
+// Verdicts.
 
-export { describeStrength, type Outcome, type Strength, type Verdict, worst } from "../tools/checkers/index.ts";
+export type { Outcome, Strength, Verdict } from "../tools/checkers/index.ts";
 
 // Custom properties.
 
@@ -41,7 +41,6 @@ export {
   illegal,
   type Monitor,
   type MonitorVerdict,
-  type ObjectRules,
   type ObservedOperations,
   type Operation,
   type SequentialObject,
@@ -55,79 +54,21 @@ export * as specifications from "../tools/checkers/specifications/index.ts";
 
 export {
   type CheckLimits,
-  type CounterIntervalOptions,
   type Culprit,
-  checkCounterInterval,
   checkLinearizability,
-  checkSetInterval,
-  type IntervalCulprit,
-  type IntervalOptions,
-  type IntervalVerdict,
   type LinearizabilityVerdict,
   linearizable,
   linearizableCasRegister,
   linearizableRegister,
   type Operations,
-  type SetIntervalOptions,
-} from "../tools/checkers/index.ts";
-
-// Weaker consistency models.
-
-export {
-  type CausalCulprit,
-  type CausalLimits,
-  type CausalVerdict,
-  type ConvergenceVerdict,
-  checkCausalConsistency,
-  checkConvergence,
-  checkEventualDelivery,
-  checkMonotonicReads,
-  checkMonotonicWrites,
-  checkPramConsistency,
-  checkReadYourWrites,
-  checkSequentialConsistency,
-  checkWritesFollowReads,
-  type PramCulprit,
-  type PramVerdict,
-  type ReadWriteHistory,
-  type ReadWriteInput,
-  type ReplicaState,
-  type SequentialCulprit,
-  type SequentialVerdict,
-  type SerialView,
-  type SessionCulprit,
-  type SessionKnowledge,
-  type SessionVerdict,
 } from "../tools/checkers/index.ts";
 
 // Isolation of transactions.
 
 export {
-  type AnomalyKind,
-  anomaliesForbiddenBy,
   type ConsistencyModel,
-  type CycleKind,
-  type CycleVariant,
-  checkListAppend,
-  checkRegisters,
   consistencyModels,
-  cycleKinds,
-  type DependencyStep,
-  type ListAppendOperation,
-  type ListAppendTransaction,
-  modelsRuledOutBy,
-  type PlainAnomalyKind,
-  type RegisterOperation,
-  type RegisterOptions,
-  type RegisterTransaction,
-  type SnapshotMoment,
-  type Transaction,
-  type TransactionAnomaly,
   type TransactionOptions,
-  type TransactionsFound,
-  type TransactionsVerdict,
-  type TransactionValue,
-  transactionBytesMaxDefault,
   type VersionAssumptions,
 } from "../tools/checkers/index.ts";
 
@@ -137,15 +78,11 @@ export {
   checkRecorded,
   checkRecordedTransactions,
   type EventOrder,
-  guessModel,
   type HistoryFormat,
   HistoryFormatError,
   type HistoryModel,
-  historyFormats,
-  historyModels,
   InitialValueError,
   type ObjectConsistency,
-  objectConsistencies,
   type ReadHistoryOptions,
   type RecordedCheck,
   type RecordedHistory,
@@ -155,8 +92,6 @@ export {
   type RecordedTransactionsCheck,
   type RecordedVerdict,
   readHistory,
-  readHistoryFiles,
-  type SourceFile,
   type TextPosition,
   type ToldCulprit,
   type ToldDependency,
@@ -164,18 +99,6 @@ export {
   type ToldView,
   type TransactionWorkload,
 } from "../tools/checkers/recorded/index.ts";
-
-// Availability of quorums.
-
-export {
-  binomial,
-  drawsMax,
-  estimateUnavailability,
-  probabilityOfAtLeast,
-  probabilityOfDown,
-  type Unavailability,
-  unavailability,
-} from "../tools/checkers/index.ts";
 
 // Properties of links and remote calls.
 
@@ -357,7 +280,6 @@ export {
   type TraceReading,
   type TraceVerdict,
   tracePropertiesOf,
-  tracePropertyNames,
 } from "../course/textbook/trace-properties.ts";
 
 // Recorded watches, leases and locks.
@@ -369,5 +291,3 @@ export {
   type GuaranteeId,
   type RecordedChange,
 } from "../tools/checkers/coordination/index.ts";
-
-export * from "./released/check.ts";

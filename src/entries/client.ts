@@ -70,5 +70,3 @@ export { ArgumentError } from "../model/arguments/argument-error.ts";
 export { ClientClosedError, CommandError, OperatorError, QueryError } from "../service/client/index.ts";
 export type { CommandFailure, Happened, QueryFailure } from "../service/replication/index.ts";
 export { ConfigurationError } from "../service/wire/index.ts";
-
-export * from "./released/client.ts";

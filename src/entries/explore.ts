@@ -10,7 +10,6 @@ export {
   type ExploreOptions,
   type ExploreResult,
   explore,
-  type Growth,
   type NetworkKind,
   type ReductionEffort,
   type ReductionReport,
@@ -19,22 +18,3 @@ export {
 // Runs that lead to a state with a given property.
 
 export { type ReachOptions, type ReachResult, reach, type StageReport } from "../tools/explorer/index.ts";
-
-// Liveness.
-
-export { decideLiveness, type LivenessFinding } from "../tools/explorer/index.ts";
-
-// Models whose states are packed into integers.
-
-export {
-  abdReference,
-  explorePacked,
-  managersMax,
-  type PackedInvariant,
-  type PackedOptions,
-  type PackedResult,
-  type PackedSystem,
-  paxosReference,
-  singleCopyReference,
-  twoPhaseCommit,
-} from "../tools/explorer/index.ts";

@@ -13,7 +13,6 @@ export {
   type Slice,
   type Slicing,
   SnapshotVersionError,
-  type StateHash,
   type StateMachine,
   type StateSize,
   type Turn,
@@ -25,7 +24,6 @@ export {
 
 export {
   type Bytes,
-  bytesOf,
   type CoordinationLimits,
   type Keys,
   type KeyValue,
@@ -39,7 +37,6 @@ export {
   type KeyValueResult,
   type KeyValueState,
   type KeyValueTransaction,
-  keyValueLimits,
   keyValueMachine,
   type RangeRequest,
   type RangeResponse,
@@ -77,7 +74,4 @@ export {
   type ServiceClientOptions,
   type ServiceClientRules,
   type ServiceMessage,
-  serviceClient,
 } from "../service/replication/index.ts";
-
-export * from "./released/machines.ts";

@@ -1,5 +1,5 @@
 /*
- * The entry `quorate/model`: the contract of a protocol (modules, ports, stacks) and of the hosts that run it.
+ * The entry `quorate/model`: the contract of a protocol (modules, ports, stacks).
  */
 
 // Modules: handlers over plain data, and what they use.
@@ -23,7 +23,6 @@ export {
   type Nothing,
   type Port,
   type Ports,
-  perNode,
   type RecordIO,
   type Sessions,
   type Signed,
@@ -36,7 +35,6 @@ export {
 export {
   type AnyBound,
   among,
-  type Blueprint,
   type Bound,
   channel,
   type Ends,
@@ -45,7 +43,6 @@ export {
   renumbered,
   shared,
   stack,
-  typed,
 } from "../model/index.ts";
 
 // Assertions stay on in production.
@@ -54,20 +51,7 @@ export { AssertionError, assert } from "../model/index.ts";
 
 // Plain data: what states, messages and disks consist of.
 
-export {
-  clone,
-  DIFFERENCES_MAX,
-  decode,
-  diffPlain,
-  encode,
-  equal,
-  freeze,
-  hashPlain,
-  hashPlain53,
-  type Plain,
-  PlainDataError,
-  type PlainDifference,
-} from "../model/index.ts";
+export { clone, equal, hashPlain53, type Plain, PlainDataError, toHex53 } from "../model/index.ts";
 
 // Shapes: checks of messages from processes that may lie.
 
@@ -86,65 +70,8 @@ export {
 
 // System models: what processes, links and clocks may do.
 
-export {
-  describeModel,
-  isAtMostAsWeakAs,
-  type NetworkModel,
-  type NodeModel,
-  networkModels,
-  nodeModels,
-  type SystemModel,
-  type TimingModel,
-  timingModels,
-} from "../model/index.ts";
+export type { NetworkModel, NodeModel, SystemModel, TimingModel } from "../model/index.ts";
 
 // Events of a trace.
 
-export {
-  type EventId,
-  type Trace,
-  type TraceEvent,
-  type TraceHeader,
-  type TraceKind,
-  traceFormat,
-  traceVersion,
-} from "../model/index.ts";
-
-// For custom hosts: the runtime of a process, its outputs, its disk and its choices.
-
-export {
-  type Answer,
-  type Append,
-  applyFrame,
-  type Choices,
-  type Decision,
-  type DiskImage,
-  type DurableNotice,
-  derivedSeed,
-  type Edit,
-  edited,
-  type Frame,
-  following,
-  harmless,
-  type LogImage,
-  type Message,
-  type ModuleDescription,
-  type ModuleImage,
-  marksOf,
-  modulesOf,
-  type NodeHost,
-  NodeMachine,
-  type NodeOptions,
-  Odometer,
-  type Output,
-  OutputGate,
-  observing,
-  type Program,
-  programOf,
-  recording,
-  type Storage,
-  seeded,
-  type Write,
-} from "../model/index.ts";
-
-export * from "./released/model.ts";
+export type { Trace, TraceEvent } from "../model/index.ts";

@@ -14,24 +14,11 @@ export {
   type ServeOptions,
 } from "../service/server/index.ts";
 export { serve } from "../service/server/serve.ts";
-export type { ReplicaReport } from "../service/wire/index.ts";
 
 // The configuration of a replica, and clusters on one computer.
 
-export {
-  type EtcdConfiguration,
-  type LocalCluster,
-  type LocalClusterOptions,
-  type MemberAddresses,
-  makeLocalCluster,
-  type ReplicaConfiguration,
-  readLocalCluster,
-  readReplicaConfiguration,
-} from "../service/server/index.ts";
-export {
-  ConfigurationError,
-  memberMax,
-} from "../service/wire/index.ts";
+export type { EtcdConfiguration, MemberAddresses, ReplicaConfiguration } from "../service/server/index.ts";
+export { ConfigurationError, memberMax } from "../service/wire/index.ts";
 
 // Hosts: a durable one, and one without a disk log.
 
@@ -47,23 +34,13 @@ export {
   type NodeHostMetrics,
   type NodeHostOptions,
   type Security,
-  type SessionNews,
   type StorageOptions,
   type TransportLimits,
 } from "../service/host/index.ts";
 
 // Data directories.
 
-export {
-  type Files,
-  type HoldingOptions,
-  holdingFiles,
-  type LogFile,
-  type LogLine,
-  nodeFiles,
-  type ReadLogOptions,
-  readLog,
-} from "../service/host/index.ts";
+export { type Files, type HoldingOptions, holdingFiles, type LogFile, nodeFiles } from "../service/host/index.ts";
 
 // Certificates.
 
@@ -93,5 +70,3 @@ export {
   StorageError,
   StorageFailedError,
 } from "../service/host/index.ts";
-
-export * from "./released/node.ts";

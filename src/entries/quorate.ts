@@ -7,19 +7,24 @@
 // Modules: handlers over plain data, bound to each other by ports.
 
 export {
+  type AnyBound,
   AssertionError,
   among,
   assert,
   type Bound,
   type ByKey,
   byKey,
+  type Channel,
   channel,
   clone,
   type Delay,
   equal,
+  type FamilyIO,
+  type Incarnation,
   type IO,
   type Links,
   type Log,
+  type LogIO,
   type Many,
   type Module,
   majorityOf,
@@ -30,12 +35,15 @@ export {
   type Plain,
   PlainDataError,
   type Port,
+  type Ports,
+  type RecordIO,
   renumbered,
   type Sessions,
   type Signed,
+  type Spec,
   shared,
   stack,
-  typed,
+  type TimerIO,
 } from "../model/index.ts";
 
 /** The protocols of the textbook, by name: `protocols.perfectLink()`. They are also at `quorate/protocols`. */
@@ -64,18 +72,9 @@ export {
 
 // Your own state machine, replicated: `serve` runs it, `run` checks it.
 
-export {
-  type Replicated,
-  type ReplicationRules,
-  replicate,
-  type ServiceScenario,
-} from "../course/service-scenarios/replication/replicate.ts";
+export { type Replicated, replicate, type ServiceScenario } from "../course/service-scenarios/replication/replicate.ts";
 export type { CallMaker, ServiceCall } from "../course/service-scenarios/replication/service-workload.ts";
 export type { StateMachine, Turn } from "../service/replication/index.ts";
-
-// The lab: every scenario and every known bug.
-
-export { findScenario, mutants, scenarios } from "../course/lab/index.ts";
 
 // Exercises: a teacher's own, and those of the course.
 
@@ -91,7 +90,6 @@ export {
   at,
   type Inspection,
   invariant,
-  named,
   type ProcessView,
   type Property,
   type PropertyEvent,
@@ -100,20 +98,14 @@ export {
   properties,
   type Report,
   TooHardError,
-  type ViewingProperty,
 } from "../tools/checkers/index.ts";
-export { ownProperty as property, ownViewing as viewing } from "../tools/checkers/properties/own-property.ts";
+export { ownProperty as property } from "../tools/checkers/properties/own-property.ts";
 
 // Histories of operations, and the objects that they have to behave like.
 
 export {
-  type CheckLimits,
-  checkLinearizability,
-  type History,
-  HistoryBuilder,
   HistoryError,
   illegal,
-  type LinearizabilityVerdict,
   linearizable,
   type Operation,
   type Specification,
@@ -122,9 +114,9 @@ export {
 /** Ready-made specifications, each a function of its initial value: `specifications.register(0)`. */
 export * as specifications from "../tools/checkers/specifications/index.ts";
 
-// Verdicts and their strength.
+// Verdicts.
 
-export { describeStrength, type Outcome, type Strength, type Verdict, worst } from "../tools/checkers/index.ts";
+export type { Outcome, Strength, Verdict } from "../tools/checkers/index.ts";
 
 // Random runs with injected faults.
 
@@ -145,17 +137,7 @@ export {
 
 // Minimal counterexamples, and runs that are repeated in a test.
 
-export {
-  type Counterexample,
-  parseReplay,
-  type Replay,
-  replayString,
-  runSaved,
-  type SavedRun,
-  type SavedStep,
-  StepError,
-  shrink,
-} from "../tools/simulator/index.ts";
+export { type Counterexample, runSaved, type SavedStep, StepError } from "../tools/simulator/index.ts";
 
 // Exhaustive search.
 
@@ -168,17 +150,7 @@ export {
   reach,
 } from "../tools/explorer/index.ts";
 
-// Traces: files, diagrams and exports.
+// Traces.
 
 export type { Trace, TraceEvent } from "../model/index.ts";
-export {
-  type DiagramOptions,
-  drawDiagram,
-  type ExportFormat,
-  exportTrace,
-  readTrace,
-  TraceError,
-  writeTrace,
-} from "../tools/trace/index.ts";
-
-export * from "./released/quorate.ts";
+export { TraceError } from "../tools/trace/index.ts";

@@ -2,10 +2,9 @@
  * The entry `quorate/scenarios`: the lab, and scenarios of your own state machine.
  */
 
-// The lab: every scenario and every known bug.
+// The lab: every scenario.
 
-export { findScenario, mutants, raftExercises, scenarios } from "../course/lab/index.ts";
-export { twoGeneralsOf } from "../course/textbook/generals/two-generals.scenario.ts";
+export { findScenario, scenarios } from "../course/lab/index.ts";
 
 // Exercises: a teacher's own, and those of the course.
 
@@ -13,21 +12,7 @@ export { findExercise } from "../course/lab/exercises/index.ts";
 export type { Exercise, ExerciseTest } from "../course/textbook/exercise.setup.ts";
 export { defineExercise } from "../course/textbook/exercise-definition.setup.ts";
 
-// Scripted scenarios of Raft.
-
-export {
-  type Performance,
-  perform,
-  raftSituations,
-  type Situation,
-} from "../course/service-scenarios/raft/scripted/index.ts";
-
 // Your own state machine, replicated: a service to serve, and a scenario that checks it.
 
-export {
-  type Replicated,
-  type ReplicationRules,
-  replicate,
-  type ServiceScenario,
-} from "../course/service-scenarios/replication/replicate.ts";
+export { type Replicated, replicate, type ServiceScenario } from "../course/service-scenarios/replication/replicate.ts";
 export type { CallMaker, ServiceCall } from "../course/service-scenarios/replication/service-workload.ts";

@@ -1,5 +1,5 @@
 /*
- * The entry `quorate/simulate`: runs with injected faults, replay and shrinking.
+ * The entry `quorate/simulate`: runs with injected faults.
  */
 
 // Scenarios: processes, a system model, a workload and properties.
@@ -33,29 +33,11 @@ export {
 
 // Faults that a run injects.
 
-export {
-  type Behaviour,
-  type Fault,
-  type FaultBudget,
-  type FaultKind,
-  type PartitionForm,
-  signSymbolically,
-  verifySymbolically,
-} from "../tools/simulator/index.ts";
+export type { Behaviour, Fault, FaultBudget, PartitionForm } from "../tools/simulator/index.ts";
 
 // Settings of a run.
 
-export {
-  type DelayDistribution,
-  type Dials,
-  dialDefinitions,
-  dialNames,
-  dialsOf,
-  type Prepared,
-  parseParameter,
-  prepare,
-  UsageError,
-} from "../tools/simulator/index.ts";
+export { type DelayDistribution, type Dials, type Prepared, prepare, UsageError } from "../tools/simulator/index.ts";
 
 // One run, or many.
 
@@ -70,29 +52,9 @@ export {
   type RunSource,
   runCampaign,
   runOnce,
-  runWith,
   type Violation,
 } from "../tools/simulator/index.ts";
 
-// Minimal counterexamples, replay strings and saved runs.
+// Minimal counterexamples and saved runs.
 
-export {
-  type Counterexample,
-  parseReplay,
-  type Replay,
-  replayString,
-  runSaved,
-  type SavedRun,
-  type SavedStep,
-  type ShrinkBudget,
-  StepError,
-  saveRun,
-  shrink,
-  writeSavedRun,
-} from "../tools/simulator/index.ts";
-
-// Two runs compared: the first event in which they differ.
-
-export { firstDifference, type RunHash, runHashes, traceOf } from "../tools/simulator/index.ts";
-
-export * from "./released/simulate.ts";
+export { type Counterexample, runSaved, type SavedStep, StepError } from "../tools/simulator/index.ts";

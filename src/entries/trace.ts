@@ -4,15 +4,7 @@
 
 // Trace files.
 
-export {
-  readTrace,
-  TRACE_EVENTS_MAX,
-  TRACE_LINE_LENGTH_MAX,
-  TraceError,
-  TraceReader,
-  traceLines,
-  writeTrace,
-} from "../tools/trace/index.ts";
+export { readTrace, TRACE_EVENTS_MAX, TraceError, writeTrace } from "../tools/trace/index.ts";
 
 // Diagrams as text.
 
@@ -20,29 +12,4 @@ export { type DiagramOptions, drawDiagram, eventText } from "../tools/trace/inde
 
 // Exports to other tools.
 
-export {
-  EXPORT_EVENTS_MAX,
-  type ExportFormat,
-  exportFormats,
-  exportJson,
-  exportMermaid,
-  exportPerfetto,
-  exportShiviz,
-  exportSvg,
-  exportTrace,
-  SVG_EVENTS_MAX,
-  type SvgOptions,
-} from "../tools/trace/index.ts";
-
-// What caused an event.
-
-export {
-  type Causality,
-  type ChainLink,
-  causalityOf,
-  causalSlice,
-  chainText,
-  VECTOR_ENTRIES_MAX,
-} from "../tools/trace/index.ts";
-
-export * from "./released/trace.ts";
+export { EXPORT_EVENTS_MAX, exportSvg, SVG_EVENTS_MAX, type SvgOptions } from "../tools/trace/index.ts";

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { parseReplay, prepare, runCampaign, runOnce, runSaved } from "../../src/entries/quorate.ts";
+import { prepare, runCampaign, runOnce, runSaved } from "../../src/entries/quorate.ts";
 import { drawViolation } from "../../src/tools/reports/draw-violation.ts";
 import { byRoundSource } from "../../src/tools/simulator/harsh/harsh-source.ts";
-import { saveRun, writeSavedRun } from "../../src/tools/simulator/index.ts";
+import { parseReplay, saveRun, writeSavedRun } from "../../src/tools/simulator/index.ts";
 import { attacks } from "./attacks.ts";
 import { zyzzyva } from "./protocols/zyzzyva.ts";
 

@@ -1,6 +1,6 @@
-import { parseReplay, prepare, runCampaign, runOnce, runSaved } from "quorate";
-import { saveRun, writeSavedRun } from "quorate/simulate";
+import { prepare, runCampaign, runOnce, runSaved } from "quorate";
 import { describe, expect, it } from "vitest";
+import { parseReplay, saveRun, writeSavedRun } from "#tools";
 import { fencing } from "../../bench/time-to-bug/fencing.ts";
 import { reconfiguration } from "../../bench/time-to-bug/reconfiguration.ts";
 import { firstSeed, runsOf } from "../support/scale.ts";

@@ -1,7 +1,7 @@
 // Prints the run hashes of the lab (or of one negative example) as JSON, from the built package.
 // Usage: node print-hashes.mjs forwards|backwards [MODULE]
-import { scenarios } from "../../dist/entries/scenarios.js";
-import { runHashes } from "../../dist/entries/simulate.js";
+import { scenarios } from "quorate/scenarios";
+import { runHashes } from "#tools";
 
 const [direction, path] = process.argv.slice(2);
 const lab = path === undefined ? scenarios : [(await import(path)).scenario];

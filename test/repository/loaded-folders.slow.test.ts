@@ -232,7 +232,8 @@ describe("a search", () => {
     expect(textbook.length).toBe(new Set(textbook).size);
   });
 
-  const scenarioFile = `import { findScenario } from "quorate";
+  const scenarioFile = `import "quorate";
+    import { findScenario } from "quorate/scenarios";
     export const scenario = { ...findScenario("links/perfect"), id: "mine" };`;
 
   it("of a file that imports quorate loads the textbook once", async () => {

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { parseReplay } from "../../dist/entries/simulate.js";
+import { parseReplay } from "#tools";
 import { idle, open, quorate, serve } from "./browser.ts";
 
 it("the lab finds what the command finds, and keeps the search for the way back", async () => {

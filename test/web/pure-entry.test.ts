@@ -54,11 +54,11 @@ describe("determinism", () => {
     const page = await browser.newPage();
     page.setDefaultTimeout(configuredLimitMs());
     await page.goto(`http://127.0.0.1:${(server.address() as AddressInfo).port}/`);
-    const script = `Promise.all([import("/entries/scenarios.js"), import("/entries/simulate.js")])
+    const script = `Promise.all([import("/entries/scenarios.js"), import("/entries/internal/tools.js")])
       .then(([{ scenarios }, { runHashes }]) => runHashes(scenarios, [1, 2, 3]))`;
     const inChromium = await page.evaluate(script);
     const lab = (await import(join(root, "dist/entries/scenarios.js"))) as { scenarios: readonly unknown[] };
-    const { runHashes } = (await import(join(root, "dist/entries/simulate.js"))) as {
+    const { runHashes } = (await import(join(root, "dist/entries/internal/tools.js"))) as {
       runHashes(scenarios: readonly unknown[], seeds: readonly number[]): readonly unknown[];
     };
     expect(lab.scenarios.length).toBeGreaterThan(0);

@@ -1,8 +1,9 @@
 import { invariant, property } from "quorate";
 import { findScenario } from "quorate/scenarios";
-import { parseReplay, prepare, runOnce } from "quorate/simulate";
+import { prepare, runOnce } from "quorate/simulate";
 import { assertHolds, type VerdictError } from "quorate/testing";
 import { describe, expect, it } from "vitest";
+import { parseReplay } from "#tools";
 import { warningsOf } from "../../support/warnings-of.ts";
 
 const links = findScenario("links/perfect")!;

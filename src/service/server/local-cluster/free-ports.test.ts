@@ -11,7 +11,7 @@ it("two processes that draw the same numbers get different ports, although no re
   onTestFinished(() => random.mockRestore());
   const ours = await freePorts(3);
   const program = `
-    const { freePorts } = await import("quorate/node");
+    const { freePorts } = await import("#internals");
     let draws = 0;
     Math.random = () => ++draws / 1_001;
     console.log(JSON.stringify(await freePorts(3)));`;
