@@ -16,21 +16,23 @@ export interface DirectoryIdentity {
   readonly features?: readonly string[];
   /**
    * The directory has had a superblock. Without this flag, a directory that has lost its superblock would look like
-   * that of an older release. Older releases ignore the flag.
+   * one from before its first superblock.
    */
   readonly hasSuperblock?: true;
+  /**
+   * The file lacks `hasOneCompiler`, so its log may come from a state machine that was compiled otherwise than in the
+   * simulator. A replica with that other compiler ignores the mark, so that it can still open the directory.
+   */
+  readonly lacksCompilerMark?: true;
 }
 
 /**
- * The format of new directories. Since format 2, values in the log use the compact encoding, which older releases
- * cannot read. Directories in format 1 are migrated; their log entries stay as they are.
+ * The format of new directories, whose log has values in the compact encoding. Directories in format 1 are migrated;
+ * their log entries stay as they are.
  */
 const directoryFormat = 2;
 
-/**
- * The format of a directory whose data needs features that releases before 0.2.0 lack. They refuse this number. A
- * directory changes to it just before the first such write, so until then a replica can return to the older release.
- */
+/** The format of a directory that lists features. A directory changes to it before the first write that needs one. */
 const formatWithFeatures = 3;
 
 /** Migrates the content of `replica.json` from one format to the next. */
@@ -117,21 +119,34 @@ export const featuresNeededIn = async (
   return Array.isArray(features) ? features : [];
 };
 
+/** Whether a directory has an identity without the mark `hasOneCompiler`. It changes nothing, so it needs no lock. */
+export const lacksCompilerMarkIn = async (
+  files: Pick<SmallFiles, "readSmall">,
+  directory: string,
+): Promise<boolean> => {
+  const path = join(directory, fileName);
+  const bytes = await files.readSmall(path);
+  return bytes !== null && parse(path, bytes)["hasOneCompiler"] !== true;
+};
+
 /** Records that the data needs these features. From then on, releases without them refuse the directory. */
 export const needFeatures = (
   files: SmallFiles,
   directory: string,
-  { cluster, member, directory: name, hasSuperblock }: Omit<DirectoryIdentity, "format">,
+  { cluster, member, directory: name, hasSuperblock, lacksCompilerMark }: Omit<DirectoryIdentity, "format">,
   features: readonly string[],
-): Promise<void> =>
-  files.writeSmall(
+): Promise<void> => {
+  const hasOneCompiler = lacksCompilerMark ? undefined : true;
+  const fields = { cluster, member, directory: name, hasSuperblock, hasOneCompiler };
+  return files.writeSmall(
     join(directory, fileName),
     bytesOf(
       features.length === 0
-        ? { format: directoryFormat, cluster, member, directory: name, hasSuperblock }
-        : { format: formatWithFeatures, cluster, member, directory: name, hasSuperblock, features },
+        ? { format: directoryFormat, ...fields }
+        : { format: formatWithFeatures, ...fields, features },
     ),
   );
+};
 
 /**
  * Reads the identity of a directory, or assigns a new directory to this member.
@@ -152,7 +167,7 @@ export const identify = async (
     if (others.length > 0)
       throw new DirectoryRefusedError(`${directory} has a log but no ${fileName}: restore it from a copy.`);
     const identity: DirectoryIdentity = { format: directoryFormat, cluster, member, directory: randomUUID() };
-    await files.writeSmall(path, bytesOf(identity));
+    await needFeatures(files, directory, identity, []);
     return identity;
   }
   const content = await migrated(files, path, bytes, migrations);
@@ -166,7 +181,8 @@ export const identify = async (
   if (typeof content["directory"] !== "string")
     throw new DirectoryRefusedError(`${path} has no directory id: restore it from a copy.`);
   const superblock = content["hasSuperblock"] === true && ({ hasSuperblock: true } as const);
-  const identity = { cluster, member, directory: content["directory"], ...superblock };
+  const compiler = content["hasOneCompiler"] !== true && ({ lacksCompilerMark: true } as const);
+  const identity = { cluster, member, directory: content["directory"], ...superblock, ...compiler };
   if (content["format"] !== formatWithFeatures) return { format: directoryFormat, ...identity };
   return { format: formatWithFeatures, ...identity, features: neededFeatures(path, content) };
 };
