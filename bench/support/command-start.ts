@@ -74,6 +74,9 @@ const getRow = async (command: string, directory: string, open: boolean): Promis
   }
 };
 
+const importRow = (folder: string): Measurement =>
+  ratioRow('import "quorate"', [join(folder, "package/dist/entries/quorate.js")], "an empty Node program", ["-e", ""]);
+
 const runRow = (command: string, old: string | undefined): Measurement => {
   const words = ["run", "registers/abd", "--runs", "10"];
   return old === undefined
@@ -86,6 +89,7 @@ export const commandRows = async (): Promise<readonly Measurement[]> => {
   try {
     const command = installCurrent(folder);
     return [
+      importRow(folder),
       await getRow(command, join(folder, "open"), true),
       await getRow(command, join(folder, "tls"), false),
       runRow(command, installBaseline(join(folder, "baseline"))),

@@ -14,6 +14,11 @@ const topics = readdirSync(join(root, "src/course/lab/topics")).map((file) => fi
 
 const help = ["cli/main", "cli/command-line", "cli/options/common-options", "cli/options/output-file"];
 const command = (...names) => [...help, ...names.map((name) => `cli/commands/${name}`)];
+const client = [
+  "entries/client",
+  "service/client/pbft/client-stack",
+  ...command("store/kv/kv", "operate/status/status"),
+];
 const run = command("verify/run");
 const worker = ["cli/workers/search-worker"];
 const page = "studio/page/main";
@@ -21,7 +26,7 @@ const page = "studio/page/main";
 /** The modules with which each use begins. */
 const uses = {
   help,
-  client: ["entries/client", "service/client/pbft/client-stack", ...command("store/kv/kv", "operate/status/status")],
+  client,
   serve: [...command("operate/serve"), "service/server/frontends/etcd/listener/etcd-endpoint"],
   run,
   worker,
@@ -30,6 +35,8 @@ const uses = {
   lesson: [page, "studio/lesson/lesson-view", "studio/lesson/lesson-walk"],
   page: [page],
   moves: ["entries/lesson"],
+  // It includes the client, so that it doesn't cut the client's files.
+  library: ["entries/quorate", ...client],
   check: ["entries/check"],
   protocols: ["entries/protocols"],
   ...Object.fromEntries(topics.map((name) => [`topic ${name}`, [`course/lab/topics/${name}`]])),
@@ -40,11 +47,11 @@ const studio = ["page", "lesson", "tour"];
 /** A module belongs to the first layer that matches its path below src. Without `cutBy`, every use cuts the layer. */
 const layers = [
   { name: "model", path: /^model\//, cutBy: ["lesson"] },
-  { name: "machines", path: /^service\/(consensus|replication|store)\//, cutBy: ["tour", "client"] },
+  { name: "machines", path: /^service\/(consensus|replication|store)\//, cutBy: ["tour", "client", "library"] },
   { name: "host", path: /^service\/(host|wire|client)\//, cutBy: ["search", "client"] },
   // A replica loads the listeners of etcd's API and of the admin pages only if it is configured to serve them.
   { name: "server", path: /^service\/server\/(?!frontends\/etcd|admin\/admin-listener)/, cutBy: ["client"] },
-  { name: "trace", path: /^tools\/trace\//, cutBy: [...studio, "run"] },
+  { name: "trace", path: /^tools\/trace\//, cutBy: [...studio, "run", "library"] },
   { name: "checkers", path: /^tools\/checkers\// },
   { name: "simulator", path: /^tools\/simulator\//, cutBy: [...studio, "run"] },
   { name: "explorer", path: /^tools\/explorer\//, cutBy: [...studio, "run", "worker"] },

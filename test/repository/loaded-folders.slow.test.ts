@@ -8,6 +8,7 @@ import {
   readFileSync,
   realpathSync,
   rmSync,
+  statSync,
   symlinkSync,
   writeFileSync,
 } from "node:fs";
@@ -125,6 +126,14 @@ describe("an entry", () => {
       expectWithin(await node("-e", `import("quorate${entry.slice(1)}")`), [...allowed[entry]!, "entries"]),
   );
 
+  // Compiling takes most of an import's time. With 1.8 MB in 86 files, it costs five times an empty Node process.
+  it("quorate loads at most 2 MB in 95 files, and none of the lab's topics", async () => {
+    const loaded = await node("-e", 'import("quorate")');
+    expectFilesAtMost(loaded, 95);
+    expect(loaded.files.reduce((bytes, file) => bytes + statSync(file).size, 0)).toBeLessThanOrEqual(2_000_000);
+    expect(within(loaded.sources, "course/lab/topics")).toEqual([]);
+  });
+
   it("quorate/node does not load etcd's front end, with its protobuf", async () =>
     expect(within((await node("-e", 'import("quorate/node")')).sources, "service/server/frontends/etcd")).toEqual([]));
 
@@ -173,11 +182,11 @@ describe("the store's commands", () => {
     }
   });
 
-  it("serve loads at most 25 files, even with etcd's API, and no course and no simulator", async () => {
+  it("serve loads at most 26 files, even with etcd's API, and no course and no simulator", async () => {
     const [address, admin] = (await freePorts(2)).map((port) => `127.0.0.1:${port}`);
     const loaded = await served("etcd", { etcd: { address }, admin });
     expect(within(loaded.sources, "service/server/frontends/etcd")).not.toEqual([]);
-    expectFilesAtMost(loaded, 25);
+    expectFilesAtMost(loaded, 26);
     expectWithin(loaded, serve);
   });
 
