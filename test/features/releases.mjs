@@ -15,7 +15,8 @@ export const releases = {
       "data stored by 0.3.0",
       "data stored by 0.4.0",
       "data stored by 0.5.0",
-      "every metric",
+      "data stored by 0.6.0",
+      "a killed ledger of 0.6.0",
       "takes over the files of the reserve",
       "replays to the hash",
     ),
@@ -23,12 +24,16 @@ export const releases = {
   },
   "releases: rolling upgrades": {
     sources: ["src/service/host/transport/features", "src/service/replication/entry"],
-    works: tests(upgrades, "a rolling upgrade from"),
-    refuses: ["test/released/downgrade.slow.test.ts", "test/released/etcd.test.ts"],
+    works: tests(upgrades, "a rolling upgrade, with a rollback", "a custom state machine keeps its state"),
+    refuses: "test/released/downgrade.slow.test.ts",
   },
   "releases: names and JSON": {
     sources: ["src/entries/"],
-    works: ["test/released/names.test.ts", ...tests(json, "results of 0.4.0 stay", "results of 0.5.0 stay")],
+    works: [
+      "test/released/names.test.ts",
+      "test/released/store-output.slow.test.ts",
+      ...tests(json, "results of 0.4.0 stay", "results of 0.5.0 stay"),
+    ],
     refuses: "test/released/saved-runs.test.ts: is refused if the code has changed",
   },
   "releases: run hashes": {

@@ -59,6 +59,7 @@ describe.each([
   ["0.4.0", "the course", lessons, releasedLines("0.4.0", "playground-links.txt")],
   ["0.4.0", "a lecturer", ownLessons, ownLinks],
   ["0.5.0", "the course", lessons, releasedLines("0.5.0", "playground-links.txt")],
+  ["0.6.0", "the course", lessons, releasedLines("0.6.0", "playground-links.txt")],
 ] as const)("playground links of %s to the lessons of %s", (_release, _name, known, lines) => {
   it.each([...new Set(lines.map((line) => addressIn(line).id))])("the links to %s lead to the same runs", (id) => {
     const lessonOf = (line: string) => known.find((one) => one.id === placeOf(id, "play", addressIn(line).moves).id)!;

@@ -34,7 +34,7 @@ export class Load implements AsyncDisposable {
 
   static async start(cluster: MixedCluster): Promise<Load> {
     const writers: Writer[] = [];
-    for (const name of ["released", "current"] as const)
+    for (const name of ["previous", "current"] as const)
       writers.push({ name, client: await cluster.client(name), acknowledged: [], over: Promise.resolve() });
     return new Load(cluster, writers, await writers[0]!.client.put("load", "begins"));
   }

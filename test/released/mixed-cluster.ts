@@ -1,5 +1,5 @@
 import { execFile } from "node:child_process";
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
@@ -7,45 +7,34 @@ import { promisify } from "node:util";
 import type { NodeId } from "../../src/model/index.ts";
 import { type ConnectOptions, KeyValueClient } from "../../src/service/client/index.ts";
 import { type CertificateFiles, issueCertificates } from "../../src/service/host/index.ts";
+import { readReplicaConfiguration } from "../../src/service/server/index.ts";
+import { addressText } from "../../src/service/wire/index.ts";
 import { ServeProcess } from "../support/serve-process.ts";
-import { changeFile, localizeCluster, type Release, releasesFrom, type StoredCluster, unpack } from "./release.ts";
+import { changeFile, localizeCluster, previousRelease, type Release, type StoredCluster, unpack } from "./release.ts";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
 
-/** The features that each release accepts in a data directory. */
-const storedFeatures: Readonly<Record<Release, readonly string[]>> = {
-  "0.1.0": [],
-  "0.2.0": ["coordination"],
-  "0.3.0": ["coordination", "epochs", "checkpoints"],
-  "0.4.0": ["coordination", "epochs", "checkpoints", "client urls", "hash costs", "space reports"],
-  "0.5.0": ["coordination", "epochs", "checkpoints", "client urls", "hash costs", "space reports"],
-};
-
 /** Which code a replica runs. */
-export type Build = "released" | "current";
+export type Build = "previous" | "current";
 
-/** A cluster on data that a release stored. Each replica runs either that release or the current build. */
+/** A cluster on data that a release stored. Each replica runs either the previous release or the current build. */
 export class MixedCluster implements AsyncDisposable {
   readonly cluster: StoredCluster;
-  readonly #release: Release;
   readonly #folder: string;
   readonly #running = new Map<NodeId, ServeProcess>();
 
-  private constructor(release: Release, folder: string, cluster: StoredCluster) {
-    this.#release = release;
+  private constructor(folder: string, cluster: StoredCluster) {
     this.#folder = folder;
     this.cluster = cluster;
   }
 
-  /** Unpacks the release and its data without starting a replica. */
-  static async of(release: Release, data: "key-value" | "bank" | "pbft"): Promise<MixedCluster> {
+  /** Unpacks the data of a release without starting a replica. */
+  static async of(release: Release, data: "key-value" | "bank" | "ledger" | "pbft"): Promise<MixedCluster> {
     const folder = mkdtempSync(join(tmpdir(), "quorate-released-"));
-    unpack(release, "build", join(folder, "build"));
-    symlinkSync(join(root, "node_modules"), join(folder, "build", "node_modules"));
     // A state machine in the data imports the package.
     mkdirSync(join(folder, "node_modules"));
     symlinkSync(root, join(folder, "node_modules", "quorate"));
-    return new MixedCluster(release, folder, await localizeCluster(unpack(release, data, join(folder, "data"))));
+    return new MixedCluster(folder, await localizeCluster(unpack(release, data, join(folder, "data"))));
   }
 
   /** Gives the replicas and the client new certificates. Call it before the replicas start. */
@@ -61,11 +50,10 @@ export class MixedCluster implements AsyncDisposable {
     for (const [id, path] of replicaFiles) secure(path, members.get(id)!);
   }
 
-  /** Opens a client. The released client has the same type, because released exports are kept. */
+  /** Opens a client. That of the previous release has today's type. */
   async client(build: Build, login: Pick<ConnectOptions, "user" | "password"> = {}): Promise<KeyValueClient> {
-    const file = releasesFrom("0.5.0").includes(this.#release) ? "entries/client.js" : "client.js";
-    const released = pathToFileURL(join(this.#folder, "build", "dist", file)).href;
-    const entry = build === "current" ? { KeyValueClient } : await import(/* @vite-ignore */ released);
+    const url = pathToFileURL(join(this.#packageOf(build), "dist", "entries", "client.js")).href;
+    const entry = build === "current" ? { KeyValueClient } : await import(/* @vite-ignore */ url);
     return entry.KeyValueClient.open({ cluster: this.cluster.clusterFile, timeoutMs: 120_000, ...login });
   }
 
@@ -76,7 +64,7 @@ export class MixedCluster implements AsyncDisposable {
   }
 
   commandOf(build: Build): string {
-    return join(build === "released" ? join(this.#folder, "build") : root, "dist", "cli", "main.js");
+    return join(this.#packageOf(build), "dist", "cli", "main.js");
   }
 
   async startAll(build: Build): Promise<void> {
@@ -96,11 +84,9 @@ export class MixedCluster implements AsyncDisposable {
       if (child.exitCode !== null) throw new Error(`replica ${id} (${child.spawnargs[1]}) ended: ${output}`);
   }
 
-  /** Whether the directory of a replica names a feature that came after the release. */
-  needsNewerRelease(id: NodeId): boolean {
-    const identity = readFileSync(join(this.cluster.directory, `replica-${id}`, "replica.json"), "utf8");
-    const { features = [] } = JSON.parse(identity) as { features?: readonly string[] };
-    return features.some((name) => !storedFeatures[this.#release].includes(name));
+  async metricsOf(id: NodeId): Promise<string> {
+    const { admin } = readReplicaConfiguration(this.cluster.replicaFiles.get(id)!);
+    return (await fetch(`http://${addressText(admin!)}/metrics`)).text();
   }
 
   /** The output of a running replica so far. */
@@ -118,5 +104,15 @@ export class MixedCluster implements AsyncDisposable {
   async [Symbol.asyncDispose](): Promise<void> {
     await Promise.all([...this.#running.keys()].map((id) => this.stop(id, "SIGKILL")));
     rmSync(this.#folder, { recursive: true, force: true });
+  }
+
+  #packageOf(build: Build): string {
+    if (build === "current") return root;
+    const folder = join(this.#folder, "build");
+    if (!existsSync(folder)) {
+      unpack(previousRelease, "build", folder);
+      symlinkSync(join(root, "node_modules"), join(folder, "node_modules"));
+    }
+    return folder;
   }
 }

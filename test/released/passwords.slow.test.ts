@@ -18,27 +18,27 @@ const addUser = (mixed: MixedCluster, build: Build, user: string): string => {
 };
 
 const expectLogins = async (mixed: MixedCluster, users: readonly string[]): Promise<void> => {
-  for (const build of ["released", "current"] as const)
+  for (const build of ["previous", "current"] as const)
     for (const user of users) {
       await using kv = await mixed.client(build, { user, password: user });
       await expect(kv.get("colour"), user).rejects.toMatchObject({ why: "permission denied" });
     }
-  await using alice = await mixed.client("released", { user: "alice", password: "pässword" });
+  await using alice = await mixed.client("previous", { user: "alice", password: "pässword" });
   expect(await alice.get("key/008")).not.toBeNull();
 };
 
-it("hashes record their cost once every replica is upgraded, and older ones keep working", async () => {
+it("during an upgrade, new passwords get the strong hash, and hashes without a cost keep working", async () => {
   await using mixed = await MixedCluster.of("0.3.0", "key-value");
   const { directory, replicaFiles } = mixed.cluster;
   await mixed.addTls();
   await configureEtcd({ ...mixed.cluster, replicaFiles: new Map([[1, replicaFiles.get(1)!]]) }, "plain");
-  await Promise.all([mixed.start(0, "released"), mixed.start(1, "current"), mixed.start(2, "current")]);
+  await Promise.all([mixed.start(0, "previous"), mixed.start(1, "current"), mixed.start(2, "current")]);
   using etcd = new EtcdClient(etcdUrlIn(mixed.cluster, 1));
   {
     await using load = await Load.start(mixed);
     for (const leader of [0, 1]) {
       await load.makeLeader(leader);
-      expect(addUser(mixed, "current", `mixed${leader}`)).toMatch(/weaker hash/);
+      expect(addUser(mixed, "current", `mixed${leader}`)).toBe("");
       await etcd.call("UserAdd", { name: `etcd${leader}`, password: `etcd${leader}` });
     }
     await load.end();
@@ -53,27 +53,22 @@ it("hashes record their cost once every replica is upgraded, and older ones keep
 
   // The others restart too, and so forget what replica 0 has announced.
   for (const id of [0, 1, 2]) await mixed.stop(id);
-  await expect(mixed.start(0, "released")).rejects.toThrow(/newer/);
   await Promise.all([1, 2].map((id) => mixed.start(id, "current")));
   expect(addUser(mixed, "current", "upgraded")).toBe("");
-  addUser(mixed, "released", "released");
+  addUser(mixed, "previous", "previous");
   const file = join(directory, "saved");
   await mixed.json("current", "auth", "enable");
   const login = ["--user", "root", "--password-file", join(directory, "password")];
   writeFileSync(login[3]!, "root password");
   await mixed.json("current", "snapshot", "save", file, ...login);
-  await mixed.json("released", "snapshot", "save", `${file}.released`, ...login);
-  expect(readFileSync(file, "latin1").match(/\$ln=14,r=8,p=5/g)).toHaveLength(2);
+  await mixed.json("previous", "snapshot", "save", `${file}.previous`, ...login);
+  expect(readFileSync(file, "latin1").match(/\$ln=14,r=8,p=5/g)).toHaveLength(7);
 
-  for (const id of [0, 1, 2]) {
-    await mixed.stop(id);
-    rmSync(join(directory, `replica-${id}`), { recursive: true });
-  }
+  for (const id of [1, 2]) await mixed.stop(id);
+  for (const id of [0, 1, 2]) rmSync(join(directory, `replica-${id}`), { recursive: true });
   const restore = ["snapshot", "restore", file, "--data", directory];
-  const byReleased = spawnSync(process.execPath, [mixed.commandOf("released"), ...restore], { encoding: "utf8" });
-  expect(byReleased.stderr).toContain("cannot restore this snapshot");
   expect(await quorateHere(restore)).toMatchObject({ status: 0 });
   expect(readFileSync(join(directory, "replica-0", "replica.json"), "utf8")).toContain("hash costs");
   await mixed.startAll("current");
-  await expectLogins(mixed, ["mixed0", "etcd1", "etcd2", "upgraded", "released"]);
+  await expectLogins(mixed, ["mixed0", "etcd1", "etcd2", "upgraded", "previous"]);
 });

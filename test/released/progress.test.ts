@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import { lessons } from "../../src/course/lab/syllabus/lessons.ts";
 import { ProgressStore } from "../../src/studio/course/progress-store.ts";
 import { storageOf } from "../../src/studio/course/test-support/storage.ts";
+import { LastScores } from "../../src/studio/exercise/last-scores.ts";
 import { SavedWork } from "../../src/studio/exercise/workspace/saved-work.ts";
 import { stepIdsOf } from "../../src/tools/lesson-engine/step-ids.ts";
 import { type Release, releasedJson, releasedLines } from "./release.ts";
@@ -39,8 +40,8 @@ it("a right answer of 0.4.0 is still right, unless its question is new", () => {
   expect(Object.keys(progress.of("why-distribute").answers)).not.toContain("2");
 });
 
-it("every right answer of 0.5.0 is still right", () => {
-  expect(verdictsOn(afterRightAnswers("0.5.0"))).toEqual(releasedLines("0.5.0", "right-answers.txt").map(() => true));
+it.each(["0.5.0", "0.6.0"] as const)("every right answer of %s is still right", (release) => {
+  expect(verdictsOn(afterRightAnswers(release))).toEqual(releasedLines(release, "right-answers.txt").map(() => true));
 });
 
 it("the progress that 0.4.0 has stored keeps its steps, answers and goals", () => {
@@ -94,4 +95,13 @@ describe("what the page of 0.5.0 has stored", () => {
       "reliable-broadcast.ts": expect.stringContaining('import { keyOf } from "./key.ts";'),
     });
   });
+});
+
+it("what the page of 0.6.0 has stored keeps its answer, and the last score of its unchanged file", () => {
+  const items = itemsOf("0.6.0");
+  const progress = progressIn(items);
+  expect([progress.latest, progress.of("lamport-clocks").answers]).toEqual(["fencing", { 2: 2 }]);
+  const files = Object.fromEntries(new SavedWork(() => storageOf(items)).files.value);
+  const score = new LastScores(() => storageOf(items)).of("echo", files);
+  expect(score).toEqual({ score: 100, scoreMax: 100, isUndecided: false, hasChanged: false });
 });

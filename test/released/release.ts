@@ -5,21 +5,21 @@ import { fileURLToPath } from "node:url";
 import { freePorts } from "../../src/service/server/local-cluster/free-ports.ts";
 import { readLocalCluster } from "../../src/service/server/local-cluster/local-cluster.ts";
 
-/** The releases that this build must stay compatible with. */
-export const releases = ["0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0"] as const;
+/** The releases whose data this build must open. */
+export const releases = ["0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0"] as const;
 
 export type Release = (typeof releases)[number];
 
-/** A release and all later ones. */
-export const releasesFrom = (first: Release): readonly Release[] => releases.slice(releases.indexOf(first));
+/** The release from which a cluster upgrades one replica at a time, and whose manual still holds. */
+export const previousRelease = "0.6.0" satisfies Release;
 
 /** The path of a file that was archived from a release. */
 export const releasedFile = (release: Release, name: string): string =>
   fileURLToPath(new URL(`${release}/${name}`, import.meta.url));
 
-/** The releases that have a list. The latest has all of it, and an earlier one only the entries that later ones lack. */
+/** The releases that have a list. An earlier one keeps only the entries that later ones lack. */
 export const releasesWith = (list: string): readonly Release[] =>
-  releases.filter((release) => release === releases.at(-1) || existsSync(releasedFile(release, list)));
+  releases.filter((release) => existsSync(releasedFile(release, list)));
 
 /** The lines of a text file of a release. */
 export const releasedLines = (release: Release, name: string): readonly string[] =>

@@ -22,7 +22,7 @@ it.each([
   { changesMax: 250 },
   { changesMax: 500, historyBytesMax: 400 },
   { changesMax: 500, historyBytesMax: 100 },
-])("until the upgrade is complete, answers, hashes and snapshots are those of 0.2.0: %o", (history) => {
+])("before the first epoch, answers, hashes and snapshots are those of 0.2.0: %o", (history) => {
   const limits = { ...history, storeBytesMax: 1_600 };
   const [requests, old] = [new RandomStore(5, limits), released.keyValueMachine(limits)];
   const layout = { fileBytesMin: 200, fileBytesMax: 2_000, tailBytesMax: 100, batchKeys: 2 };

@@ -1,45 +1,27 @@
-import { spawnSync } from "node:child_process";
 import { readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { type KeyValueClient, ServiceConnection } from "../../src/service/client/index.ts";
 import { nodeFiles } from "../../src/service/host/index.ts";
 import { findSuperblock } from "../../src/service/host/repair/found-superblock.ts";
-import { readReplicaConfiguration } from "../../src/service/server/index.ts";
-import { configureEtcd } from "../../src/service/server/local-cluster/local-etcd.ts";
-import { addressText } from "../../src/service/wire/index.ts";
 import { quorateHere } from "../e2e/cli/command.ts";
 import { reportsAtOneIndex } from "../e2e/processes/replica-processes.ts";
-import { fieldsIn, missingFields } from "./json-fields.ts";
 import { MixedCluster } from "./mixed-cluster.ts";
-import { releasedFile, releasedLines, releasesWith, unpack } from "./release.ts";
+import { releasedFile, unpack } from "./release.ts";
 
 const text = (bytes: Uint8Array | undefined) => bytes && Buffer.from(bytes).toString();
 
-const expectReleasedFields = async (cluster: MixedCluster, commands: readonly string[]) => {
-  for (const command of commands) {
-    const released = fieldsIn(await cluster.json("released", ...command.split(" ")));
-    expect(released.length).toBeGreaterThan(0);
-    expect(missingFields(released, await cluster.json("current", ...command.split(" "))), command).toEqual([]);
-  }
-};
-
-const metricsOf = async ({ cluster }: MixedCluster): Promise<string> => {
-  const { admin } = readReplicaConfiguration(cluster.replicaFiles.get(0)!);
-  return (await fetch(`http://${addressText(admin!)}/metrics`)).text();
-};
-
 describe("data stored by 0.1.0", () => {
-  it("the 0.1.0 client reads its stored keys from current replicas", async () => {
+  it("a store keeps its keys", async () => {
     await using cluster = await MixedCluster.of("0.1.0", "key-value");
     await cluster.startAll("current");
-    const { stdout, stderr } = spawnSync(
-      process.execPath,
-      [releasedFile("0.1.0", "program.mjs"), cluster.cluster.clusterFile],
-      { encoding: "utf8" },
-    );
-    expect(stdout + stderr).toBe("357 keys whole; put, get, list, delete, compareAndSet, errors as before\n");
-    await expectReleasedFields(cluster, ["status", "kv get new", "member list"]);
+    await using kv = await cluster.client("current");
+    expect(await kv.list("")).toHaveLength(357);
+    expect(text((await kv.get("key/1"))?.value)).toBe("changed");
+    expect(text((await kv.get("new"))?.value)).toBe("ü€😀");
+    expect((await kv.get("big"))?.value).toHaveLength(100_000);
+    expect(await kv.get("key/9")).toBeNull();
+    expect(await kv.compareAndSet("key/1", "changed", "again")).toBe(true);
   });
 
   it("a bank stored by 0.1.0 keeps the balance of each account", async () => {
@@ -66,18 +48,6 @@ describe("data stored by 0.2.0", () => {
     expect(await kv.tryLock("job")).toBeNull();
     await kv.leases.revoke(2);
     expect((await kv.lock("job")).token).toBeGreaterThan(309);
-    await expectReleasedFields(cluster, [
-      "status",
-      "kv get leased",
-      "kv get c --prefix",
-      "kv put a b",
-      "kv watch colour --from 4 --previous --limit 1",
-      "lease grant 60",
-      "lease renew 1",
-      "lease show 1",
-      "lease list",
-      "member list",
-    ]);
   });
 
   it("a backup from 0.2.0 is imported without its leased keys", async () => {
@@ -96,6 +66,7 @@ describe.each([
   { release: "0.3.0", leases: [5_502_828_910_268_752, 5_502_828_910_268_753], snapshotIndex: 518 },
   { release: "0.4.0", leases: [5_724_846_256_941_505, 5_724_846_256_941_506], snapshotIndex: 511 },
   { release: "0.5.0", leases: [5_918_330_874_948_829, 5_918_330_874_948_830], snapshotIndex: 194 },
+  { release: "0.6.0", leases: [4_878_915_783_364_166, 4_878_915_783_364_167], snapshotIndex: 515 },
 ] as const)("data stored by $release", ({ release, leases, snapshotIndex }) => {
   const expectStore = async (kv: KeyValueClient): Promise<void> => {
     expect(text((await kv.get("large"))?.value)).toBe("0123456789".repeat(20_000));
@@ -103,15 +74,13 @@ describe.each([
   };
 
   const expectUsers = async (cluster: MixedCluster): Promise<void> => {
-    for (const build of ["released", "current"] as const) {
-      await using root = await cluster.client(build, { user: "root", password: "root password" });
-      await expectStore(root);
-      await using alice = await cluster.client(build, { user: "alice", password: "pässword" });
-      expect(text((await alice.get("key/008"))?.value)).toBe("value 8");
-      await expect(alice.get("colour")).rejects.toMatchObject({ why: "permission denied" });
-      await using guesser = await cluster.client(build, { user: "alice", password: "wrong" });
-      await expect(guesser.get("key/008")).rejects.toThrow(/password/);
-    }
+    await using root = await cluster.client("current", { user: "root", password: "root password" });
+    await expectStore(root);
+    await using alice = await cluster.client("current", { user: "alice", password: "pässword" });
+    expect(text((await alice.get("key/008"))?.value)).toBe("value 8");
+    await expect(alice.get("colour")).rejects.toMatchObject({ why: "permission denied" });
+    await using guesser = await cluster.client("current", { user: "alice", password: "wrong" });
+    await expect(guesser.get("key/008")).rejects.toThrow(/password/);
   };
 
   it("a store keeps its files, history, leases, held lock and users", async () => {
@@ -126,13 +95,6 @@ describe.each([
     await expect(kv.range("colour", { revision: 2 })).rejects.toMatchObject({ oldestRevision: 3 });
     expect(await kv.leases.list()).toEqual(leases);
     expect(await kv.tryLock("job")).toBeNull();
-    await expectReleasedFields(cluster, [
-      "status",
-      "member list",
-      "auth status",
-      "auth user get alice",
-      "auth role get reader",
-    ]);
     await cluster.json("current", "auth", "enable");
     await expectUsers(cluster);
   });
@@ -151,31 +113,26 @@ describe.each([
   });
 });
 
-it("every metric is still served, with its type", async () => {
-  await using cluster = await MixedCluster.of("0.5.0", "key-value");
-  await cluster.addTls();
-  await configureEtcd(cluster.cluster, "plain");
+it("a killed ledger of 0.6.0 replays its log, and keeps the first change of a command that threw", async () => {
+  await using cluster = await MixedCluster.of("0.6.0", "ledger");
   await cluster.startAll("current");
-  const released = releasesWith("metrics.txt").flatMap((release) => releasedLines(release, "metrics.txt"));
-  const missing = async (): Promise<readonly string[]> => {
-    const served = await metricsOf(cluster);
-    return released.filter((line) => !served.includes(`# TYPE ${line}\n`));
-  };
-  await expect.poll(missing).toEqual([]);
+  await using ledger = await ServiceConnection.open<never, never, string, number>({
+    cluster: cluster.cluster.clusterFile,
+  });
+  // Alice had 100. She paid 48 to Bob, and 7 to an account that does not exist.
+  expect(await Promise.all(["alice", "bob", "transfers"].map((name) => ledger.query(name)))).toEqual([45, 48, 35]);
+  const hashes = async () => [...(await ledger.status()).values()].map((report) => report?.stateHash);
+  await expect.poll(hashes).toEqual(Array(3).fill(3_004_860_292_738_104));
 });
 
 describe("the superblock and the reserve of 0.4.0", () => {
-  it("the superblock reveals that the end of the log is lost, with the exit code and the fields of 0.4.0", async () => {
+  it("the superblock reveals that the end of the log is lost", async () => {
     await using cluster = await MixedCluster.of("0.4.0", "key-value");
     const directory = join(cluster.cluster.directory, "replica-0");
     const log = join(directory, "log", "0000000000000001.wal");
     const bytes = readFileSync(log);
     writeFileSync(log, bytes.fill(0, bytes.lastIndexOf("orders")));
-    const verify = ["directory", "verify", directory, "--json"];
-    const released = spawnSync(process.execPath, [cluster.commandOf("released"), ...verify], { encoding: "utf8" });
-    const current = await quorateHere(verify);
-    expect([released.status, current.status]).toEqual([74, 74]);
-    expect(missingFields(fieldsIn(JSON.parse(released.stdout)), JSON.parse(current.stdout))).toEqual([]);
+    expect(await quorateHere(["directory", "verify", directory])).toMatchObject({ status: 74 });
   });
 
   it("a replica takes over the files of the reserve", async () => {
@@ -186,18 +143,18 @@ describe("the superblock and the reserve of 0.4.0", () => {
     const [stored] = readdirSync(reserve);
     await cluster.start(0, "current");
     const uncounted = async (): Promise<number> =>
-      sizeOfReserve() - Number(/^quorate_reserve_bytes\S* (\d+)$/m.exec(await metricsOf(cluster))?.[1]);
+      sizeOfReserve() - Number(/^quorate_reserve_bytes\S* (\d+)$/m.exec(await cluster.metricsOf(0))?.[1]);
     await expect.poll(uncounted).toBe(0);
     expect(readdirSync(reserve)).toContain(stored);
   });
 });
 
-it("the seal of a killed replica of 0.5.0 is trusted on its machine, but not in a copy from another boot", async () => {
+it("the seal of a killed replica is trusted on its machine, but not in a copy from another boot", async () => {
   await using cluster = await MixedCluster.of("0.5.0", "key-value");
   const directory = join(cluster.cluster.directory, "replica-0");
   expect(await findSuperblock(nodeFiles, directory)).toMatchObject({ isExact: false, damaged: [] });
-  await Promise.all([0, 1].map((id) => cluster.start(id, "released")));
-  await using kv = await cluster.client("released");
+  await Promise.all([0, 1].map((id) => cluster.start(id, "previous")));
+  await using kv = await cluster.client("previous");
   await kv.put("sealed", "");
   await cluster.stop(0, "SIGKILL");
   expect(await findSuperblock(nodeFiles, directory)).toMatchObject({ isExact: process.platform === "linux" });
@@ -212,6 +169,8 @@ it.each([
   ["0.4.0", "pbft", 7_410_848_379_345_924],
   ["0.5.0", "key-value", 2_863_679_737_763_459],
   ["0.5.0", "pbft", 7_410_848_379_345_924],
+  ["0.6.0", "key-value", 3_335_921_783_984_858],
+  ["0.6.0", "pbft", 7_410_848_379_345_924],
 ] as const)("the log of %s with %s replays to the hash that the release had", async (release, data, hash) => {
   await using cluster = await MixedCluster.of(release, data);
   await cluster.startAll("current");
