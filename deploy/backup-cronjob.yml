@@ -59,7 +59,7 @@ spec:
             seccompProfile: { type: RuntimeDefault }
           containers:
             - name: backup
-              image: registry.example/quorate:0.6.0
+              image: registry.example/quorate:0.7.0
               args:
                 [snapshot, save, /backups, --keep, "14", --timeout, "300", --cluster, /etc/quorate/client/cluster.json]
               resources:

@@ -125,7 +125,7 @@ spec:
                 matchLabels: { app.kubernetes.io/name: quorate }
       containers:
         - name: replica
-          image: registry.example/quorate:0.6.0
+          image: registry.example/quorate:0.7.0
           args: [serve, --config, "/etc/quorate/replicas/$(POD_NAME).json"]
           env:
             - name: POD_NAME
