@@ -206,7 +206,7 @@ export const runCalm = async (
     for (const { id, admin } of file.members)
       if (admin !== undefined)
         loopHeldMs[id] = Math.round(
-          gauge(await fetchText(admin, "/metrics").catch(() => ""), "quorate_event_loop_delay_ms_max"),
+          1_000 * gauge(await fetchText(admin, "/metrics").catch(() => ""), "quorate_event_loop_delay_max_seconds"),
         );
     if (last.term !== first.term)
       violations.push(`the term rose from ${first.term} to ${last.term}: there were elections`);

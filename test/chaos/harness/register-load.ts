@@ -1,10 +1,10 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { bytesOf, type KeyValueAnswer, type KeyValueOperation } from "quorate/machines";
+import type { KeyValueAnswer, KeyValueOperation } from "quorate/machines";
 import { type CommandError, KeyValueClient } from "#internals";
+import { bytesOf } from "../../../src/service/store/index.ts";
 import type { HistoryRecorder, Input, Outcome } from "./history-recorder.ts";
 import type { Random } from "./random.ts";
 import { openReleased } from "./released-client.ts";
-import type { Consensus } from "./replica-ipc.ts";
 import type { Tally } from "./tally.ts";
 
 const connectionCount = 5;
@@ -87,13 +87,11 @@ export class Load {
     this.#random = random;
   }
 
-  async start(cluster: string, tally: Tally, consensus: Consensus): Promise<void> {
+  async start(cluster: string, tally: Tally): Promise<void> {
     const { timeoutMs } = this;
-    // Release 0.1.0 doesn't support PBFT.
-    const oldest = openReleased(consensus === "raft" ? "0.1.0" : "0.2.0");
     const onMark = (_module: string, name: string): void => tally.clientMark(name);
     for (let connection = 0; connection < connectionCount; connection++) {
-      const open = connection === connectionCount - 1 ? oldest : KeyValueClient.open;
+      const open = connection === connectionCount - 1 ? openReleased : KeyValueClient.open;
       this.#clients.push(await open({ cluster, timeoutMs, onMark }));
     }
     for (const [at, client] of this.#clients.entries())

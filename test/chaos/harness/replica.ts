@@ -2,10 +2,11 @@
 // loses unsynced writes when the process is killed.
 
 import { replicatedService } from "quorate/machines";
-import { DirectoryRefusedError, DiskFullError, type HostEvent, holdingFiles, nodeFiles } from "quorate/node";
+import { DirectoryRefusedError, DiskFullError, type HostEvent, holdingFiles } from "quorate/node";
 import {
   type AnyService,
   lyingStack,
+  nodeFiles,
   pbftStack,
   type ReplicaEvent,
   ReplicaServer,

@@ -32,10 +32,10 @@ const openWitness = async (open: typeof KeyValueClient.open, cluster: string, na
   return { name, client, lock, watchEnd: () => end };
 };
 
-/** Opens one witness with the current client and one with that of release 0.2.0. */
+/** Opens one witness with the current client and one with that of the previous release. */
 export const openWitnesses = async (cluster: string, name: string): Promise<readonly Witness[]> => [
   await openWitness(KeyValueClient.open, cluster, `${name}, current`),
-  await openWitness(openReleased("0.2.0"), cluster, `${name}, released`),
+  await openWitness(openReleased, cluster, `${name}, released`),
 ];
 
 /** Checks that lease and session ids from before a restore aren't reused. Returns the violations. */

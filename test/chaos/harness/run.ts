@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { type CoordinationVerdict, checkCoordination } from "quorate/check";
-import { bytesOf } from "quorate/machines";
 import { KeyValueClient, QueryError } from "#internals";
+import { bytesOf } from "../../../src/service/store/index.ts";
 import { Cluster } from "./cluster.ts";
 import { startCoordination } from "./coordination.ts";
 import { CoordinationLoad } from "./coordination-load.ts";
@@ -176,7 +176,7 @@ export const runChaos = async (
     if (tally.violations.length > 0) throw new StartError(tally.violations.join("; "));
     load.otherRevisions = await firstWrite(cluster);
     if (consensus === "raft") await startCoordination(coordination, cluster.clusterFile);
-    await load.start(cluster.clusterFile, tally, consensus);
+    await load.start(cluster.clusterFile, tally);
     while (recorder.operations < operationsFirst && tally.violations.length === 0) await sleep(20);
     const checker = new OnlineChecker(recorder, coordination.records);
     const isDone = (): boolean => tally.violations.length > 0 || checker.hasViolation;

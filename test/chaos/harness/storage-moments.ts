@@ -1,7 +1,7 @@
 import { basename } from "node:path";
 import { keyValueMachine, replicatedService, withFiles } from "quorate/machines";
-import { type Files, nodeFiles } from "quorate/node";
-import type { AnyService, ReplicaServerOptions } from "#internals";
+import type { Files } from "quorate/node";
+import { type AnyService, nodeFiles, type ReplicaServerOptions } from "#internals";
 import type { Moment } from "./replica-ipc.ts";
 
 /** Notices what the storage of a replica process is doing, and freezes the process there if the harness asks. */
