@@ -14,7 +14,7 @@ export interface FloorFlags {
  * The lowest revision floor that may be taken from the clock, in microseconds. A clock that shows an earlier time was
  * never set.
  */
-export const clockFloorMin = 1_000_000_000_000_000;
+const clockFloorMin = 1_000_000_000_000_000;
 
 /**
  * Chooses the floor of a restore: the revision at which the store continues, which must be above `after`. The revisions

@@ -25,8 +25,6 @@ export type LoginOptions = Pick<ConnectOptions, "user" | "password">;
 export interface ConnectMachineOptions<Result> extends ConnectOptions {
   /** Joins the parts of a result: `parts.join` of the state machine, if it has one. */
   readonly join?: (parts: readonly Result[]) => Result;
-  /** @deprecated Has no effect. Every command and query is validated, and fails on its own if it is not plain data. */
-  readonly commandsArePlain?: boolean;
 }
 
 /** Options of one call. */

@@ -34,7 +34,6 @@ const connectOptions: KnownOptions<ConnectMachineOptions<unknown>> = {
   signal: optional(anAbortSignal),
   onMark: optional(aFunction),
   join: optional(aFunction),
-  commandsArePlain: true,
 };
 
 /** Validates the options of a client. @throws ArgumentError. */

@@ -98,6 +98,8 @@ export type RefusalReason =
   | "directory"
   /** Its directory is an older copy, which lacks its latest votes. */
   | "older copy"
+  /** It lacks a feature that this release or its data needs. */
+  | "older release"
   /** It was removed from the cluster. */
   | "removed"
   | "timeout"

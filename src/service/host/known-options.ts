@@ -50,7 +50,6 @@ const nodeHostOptions: KnownOptions<NodeHostOptions> = {
   features: true,
   featureOf: true,
   copies: true,
-  holdsTimers: true,
   traceEventsMax: true,
   listen: { host: true, port: true },
   founding: { voters: true, founds: true },

@@ -181,12 +181,6 @@ export interface NodeHostOptions<P extends Port = Port> extends AddressOptions {
    * simulated runs can show.
    */
   readonly copies?: boolean;
-  /**
-   * While this returns true, timers of modules do not fire.
-   *
-   * @deprecated To pause a replica in a test, use `testCluster` from `quorate/testing`.
-   */
-  readonly holdsTimers?: (() => boolean) | undefined;
   /** Number of latest events to keep for the trace; 0 disables it. */
   readonly traceEventsMax?: number;
 }

@@ -34,7 +34,7 @@ host.requests.subtract("text");
 // @ts-expect-error there is no such indication
 await NodeHost.start({ ...rest, stack: tally, on: { removed: () => undefined } });
 
-// Programs written for 0.1.0 use `NodeHost` without a type argument.
+// A program may use `NodeHost` without a type argument.
 const any: NodeHost = host;
 const byName: NodeHost = await NodeHost.start({
   ...rest,

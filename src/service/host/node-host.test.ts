@@ -21,6 +21,7 @@ import { nodeFiles } from "./files/node-files.ts";
 import { NodeHost } from "./node-host.ts";
 import type { HostEvent, NodeHostOptions } from "./node-host-options.ts";
 import { issueCertificates } from "./tls/issue-certificates.ts";
+import { featureNames } from "./transport/features.ts";
 import { hostSessions } from "./transport/host-sessions.ts";
 import { type LogLine, readLog } from "./wal/read-log.ts";
 
@@ -194,7 +195,8 @@ describe("the Node host", () => {
     const host = await start({
       ...options!,
       storage: { files: { ...nodeFiles, writeSmall } },
-      featureOf: (value) => (value === "new" ? "features" : undefined),
+      featureOf: (value) => (value === "new" ? "compression" : undefined),
+      features: [...featureNames, "compression"],
       onIndication: (name, args) => void (name === "added" && order.push(`${args[0]} stored`)),
     });
     for (const text of ["old", "new"]) {
@@ -203,16 +205,17 @@ describe("the Node host", () => {
     }
     // The second write records the superblock.
     expect(order).toEqual(["format 2", "format 2", "old stored", "format 3", "new stored"]);
-    expect(JSON.parse(readFileSync(identity, "utf8"))).toMatchObject({ features: ["features"] });
+    expect(JSON.parse(readFileSync(identity, "utf8"))).toMatchObject({ features: ["compression"] });
     // A member that lacks the feature is refused, because it couldn't read the log.
     const refused: string[] = [];
     const onEvent = (event: HostEvent) =>
       void (event.kind === "connection refused" && refused.push(event.error.message));
-    await start({ ...older!, features: [], onEvent });
+    await start({ ...older!, onEvent });
     await until(() => refused.length > 0);
     expect(refused[0]).toMatch(/member 1 runs an older release, which cannot read the log/);
     await host.close();
-    await start(options!);
+    // So is the directory, by a release without the feature.
+    await expect(start(options!)).rejects.toThrow("this one does not support compression");
   });
 
   it("holds outputs while its disk is stalled, and reports the stall and the recovery", async () => {

@@ -13,10 +13,7 @@ export const clientProtocol = 3;
 /** The first frame of a client. */
 export interface ClientHello {
   readonly protocol: number;
-  /**
-   * The oldest version that the client also supports; equal to `protocol` if absent. Releases before 0.2.0 reject this
-   * field.
-   */
+  /** The oldest version that the client also supports; equal to `protocol` if absent. */
   readonly protocolMin?: number;
   readonly cluster: string;
 }
@@ -27,10 +24,7 @@ export type ReplicaHello =
       readonly kind: "welcome";
       readonly protocol: number;
       readonly member: number;
-      /**
-       * The features of the replica. The first release does not send them, so newer messages must not be sent to it.
-       */
-      readonly features?: readonly string[];
+      readonly features: readonly string[];
     }
   | { readonly kind: "refused"; readonly why: string };
 
@@ -45,45 +39,41 @@ type Operation =
       readonly removed: readonly number[];
     }
   | { readonly kind: "address"; readonly id: number; readonly member: number; readonly address: MemberAddress | null }
-  /** Only for replicas that announce epochs. */
   | { readonly kind: "restore"; readonly id: number; readonly restore: Restore }
-  /** Uses a feature of the machine from now on. Only for replicas that announce it. */
+  /** Uses a feature of the machine from now on. */
   | { readonly kind: "enable"; readonly id: number; readonly feature: string };
 
 /** An operator's request to one replica. It is not part of the replicated service. */
 export type OperatorRequest =
-  /**
-   * `hasBackup` reports that the client has just stored and verified a backup. It is a field and not a request of its
-   * own, because older releases ignore unknown fields, but close the connection on an unknown request.
-   */
+  /** `hasBackup` reports that the client has just stored and verified a backup. */
   | { readonly kind: "status"; readonly id: number; readonly hasBackup?: boolean }
-  /** Clients set `acceptsUnknown` if they know that the failure "outcome unknown" may have had an effect. */
+  /** With `acceptsUnknown`, a client states that it knows the failure "outcome unknown". Others are refused. */
   | (Operation & { readonly acceptsUnknown?: boolean });
 
 /** The status of a replica and its process. */
 export interface ReplicaReport extends ReplicaStatus {
   readonly member: number;
   readonly pid: number;
-  /** The version of quorate that it runs. Not reported before 0.2.0. */
-  readonly version?: string;
+  /** The version of quorate that it runs. */
+  readonly version: string;
   /**
    * Age of the pending write in milliseconds. It grows while a disk is full or stalled. The rest of the report is then
    * out of date by the same time.
    */
-  readonly syncPendingMs?: number;
-  /** How often its process has found damage on its disk. Not reported before 0.4.0. */
-  readonly damageFound?: number;
+  readonly syncPendingMs: number;
+  /** How often its process has found damage on its disk. */
+  readonly damageFound: number;
   /** The command that restarts it. */
   readonly start: string;
   /** The client addresses of the members that this replica knows, from its configuration file and the log. */
   readonly endpoints: readonly { readonly id: number; readonly client: string }[];
-  /** Where this replica reaches the other members, and listens for them. Not reported before release 0.5.0. */
-  readonly peers?: readonly { readonly id: number; readonly peer: string }[];
-  /** Members that this replica refuses, or that refuse it, with the reason. Not reported by older releases. */
-  readonly unlinked?: readonly { readonly id: number; readonly why: string }[];
-  /** Members that are not connected, each with its address and the last error. Not reported before release 0.6.0. */
-  readonly unreached?: readonly { readonly id: number; readonly why: string }[];
-  /** It has an etcd listener. Not reported before release 0.4.0. */
+  /** Where this replica reaches the other members, and listens for them. */
+  readonly peers: readonly { readonly id: number; readonly peer: string }[];
+  /** Members that this replica refuses, or that refuse it, with the reason. */
+  readonly unlinked: readonly { readonly id: number; readonly why: string }[];
+  /** Members that are not connected, each with its address and the last error. */
+  readonly unreached: readonly { readonly id: number; readonly why: string }[];
+  /** It has an etcd listener. */
   readonly servesEtcd?: true;
   /** The voters that a replica with a new data directory waits for. Absent once the cluster is founded. */
   readonly waitsFor?: readonly number[];

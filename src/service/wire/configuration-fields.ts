@@ -37,9 +37,6 @@ export const securityAt = (fields: JsonFields, folder: string): Security => {
   return security;
 };
 
-/**
- * Whether a file describes a PBFT cluster. The files of Raft clusters omit the field, so that older releases can read
- * them.
- */
+/** Whether a file describes a PBFT cluster. The files of Raft clusters may omit the field. */
 export const isPbft = (fields: JsonFields): boolean =>
   fields.has("consensus") && fields.choice("consensus", ["raft", "pbft"]) === "pbft";

@@ -21,8 +21,8 @@ export const livenessCheckMs: number = 2_000;
 /** After this many intervals without data from the peer, the connection ends. */
 const silentChecksMax = 3;
 /**
- * Time without traffic after which the kernel probes the peer, once a second and up to ten times. Needed for releases
- * without heartbeats.
+ * Time without traffic after which the kernel probes the peer, once a second and up to ten times. Needed for a client
+ * that never starts heartbeats.
  */
 const keepAliveMs = 10_000;
 

@@ -1,6 +1,6 @@
 import type { Principal } from "../replication/index.ts";
 
-/** Changes the principal of a connection's later requests. Only for replicas that announce `usersFeature`. */
+/** Changes the principal of a connection's later requests. */
 export type LoginRequest =
   /** Gets a `LoginResponse`. */
   | { readonly kind: "log in"; readonly user: string; readonly password: string }

@@ -6,7 +6,7 @@ const keyOf = (password: string, salt: string, N: number, p: number): string =>
   scryptSync(`${password}\x01`, salt, 32, { N, r: 8, p, maxmem: 2 ** 28 }).toString("base64url");
 
 it("a new hash uses scrypt with 16 MiB and p = 5, and says so", async () => {
-  const [name, salt, key, cost] = (await hashPassword("horse", true)).split("$");
+  const [name, salt, key, cost] = (await hashPassword("horse")).split("$");
   expect([name, key, cost]).toEqual(["scrypt", keyOf("horse", salt!, 16_384, 5), "ln=14,r=8,p=5"]);
 });
 

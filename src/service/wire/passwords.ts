@@ -1,4 +1,4 @@
-// A hash is `scrypt$SALT$KEY$ln=14,r=8,p=5`, where N is 2 to the power of `ln`. Hashes of release 0.3.0 end after the key.
+// A hash is `scrypt$SALT$KEY$ln=14,r=8,p=5`, where N is 2 to the power of `ln`. A stored hash may end after the key.
 import { randomBytes, scrypt, timingSafeEqual } from "node:crypto";
 
 interface Cost {
@@ -31,11 +31,10 @@ const parseCost = (text: string): Cost => {
   return { ln, r, p };
 };
 
-/** Hashes with a new salt. Without `recordsCost` the hash is a weaker one, which release 0.3.0 can check. */
-export const hashPassword = async (password: string, recordsCost: boolean): Promise<string> => {
+/** Hashes with a new salt. */
+export const hashPassword = async (password: string): Promise<string> => {
   const salt = randomBytes(16).toString("base64url");
-  const hash = `scrypt$${salt}$${await derive(password, salt, recordsCost ? currentCost : impliedCost)}`;
-  return recordsCost ? `${hash}$${costText(currentCost)}` : hash;
+  return `scrypt$${salt}$${await derive(password, salt, currentCost)}$${costText(currentCost)}`;
 };
 
 /** Checked in place of a missing password, so that the response time does not tell which users exist. */

@@ -12,7 +12,7 @@ export interface SnapshotHeader {
   readonly format: number;
   /** "etcd" in a copy of etcd. `cluster` is then the id of that cluster, and `member` is 0. */
   readonly source?: string;
-  /** Only in a copy of etcd, since release 0.4.0: whether access control is enabled. */
+  /** Only in a copy of etcd that includes its users and roles: whether access control is enabled. */
   readonly accessControl?: boolean;
   /** Only in a copy of etcd: the one user whose password was copied, if there is one. */
   readonly login?: string;

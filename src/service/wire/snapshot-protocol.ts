@@ -1,6 +1,6 @@
 import type { BackupStep, Consistency } from "../replication/index.ts";
 
-/** Asks a replica for a snapshot file. Only for replicas that announce `snapshotFilesFeature`. One per connection. */
+/** Asks a replica for a snapshot file. One per connection. */
 export interface SnapshotRequest {
   readonly kind: "save snapshot";
   readonly consistency: Consistency;

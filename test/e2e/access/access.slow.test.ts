@@ -5,12 +5,11 @@ import { KeyValueClient } from "../../../src/service/client/index.ts";
 import { issueCertificates } from "../../../src/service/host/index.ts";
 import { readReplicaConfiguration } from "../../../src/service/server/index.ts";
 import type { AccessChange } from "../../../src/service/store/auth/access-types.ts";
-import { hashPassword } from "../../../src/service/wire/passwords.ts";
 import { EtcdClient } from "../../support/etcd-client.ts";
 import { until } from "../../support/until.ts";
 import { LocalReplicas } from "../service/local-replicas.ts";
 import { RawClient } from "./raw-client.ts";
-import { password, SecuredCluster } from "./secured-cluster.ts";
+import { hashWithoutCost, password, SecuredCluster } from "./secured-cluster.ts";
 
 const key = Buffer.from("app/a");
 const put = { kind: "put", key: "app/a", value: "1", previous: true };
@@ -159,7 +158,7 @@ describe("a cluster with access control", () => {
       await etcd.call("Put", { key }, { authorization: `Bearer ${token}` });
       await expect(etcd.call("Put", { key })).rejects.toMatchObject({ code: 7 });
     }
-    await cluster.change({ kind: "set password", user: "writer", password: await hashPassword(password, false) });
+    await cluster.change({ kind: "set password", user: "writer", password: hashWithoutCost(password) });
     using etcd = etcdAt(1);
     await expect(etcd.call("Range", { key }, { token })).rejects.toThrow("etcdserver: invalid auth token");
     const { directory } = readReplicaConfiguration(cluster.local.cluster.replicaFiles.get(0)!);
@@ -200,7 +199,7 @@ it("lets no empty password log in, and drops no part of a new password in silenc
   await etcd.call("Authenticate", { name: "writer", password });
   await etcd.call("UserChangePassword", { name: "writer" });
   await etcd.call("UserAdd", { name: "new" });
-  await cluster.change({ kind: "set password", user: "idle", password: await hashPassword("", false) });
+  await cluster.change({ kind: "set password", user: "idle", password: hashWithoutCost("") });
   await expect(etcd.call("Authenticate", { name: "writer", password })).rejects.toThrow("invalid user ID or password");
   for (const user of ["writer", "new", "idle"]) {
     await expect(etcd.call("Authenticate", { name: user })).rejects.toThrow("invalid user ID or password");

@@ -1,4 +1,4 @@
-import { X509Certificate } from "node:crypto";
+import { randomBytes, scryptSync, X509Certificate } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { expect } from "vitest";
@@ -9,7 +9,6 @@ import type { ReplicaServerOptions } from "../../../src/service/server/index.ts"
 import { type AccessChange, operatorRole, type Permission } from "../../../src/service/store/auth/access-types.ts";
 import { serialOf } from "../../../src/service/store/auth/principal.ts";
 import { readClusterFile } from "../../../src/service/wire/index.ts";
-import { hashPassword } from "../../../src/service/wire/passwords.ts";
 import { until } from "../../support/until.ts";
 import { LocalReplicas } from "../service/local-replicas.ts";
 import { RawClient } from "./raw-client.ts";
@@ -21,6 +20,12 @@ const certified = ["root", "operator", "reader", "blind", "idle", "stranger", "t
 
 /** `stranger` has no user. `thief` has the role root, and a revoked certificate. */
 export type Certified = (typeof certified)[number];
+
+/** A stored hash that doesn't record its cost. A login with it takes a fifth of the usual time. */
+export const hashWithoutCost = (text: string): string => {
+  const salt = randomBytes(16).toString("base64url");
+  return `scrypt$${salt}$${scryptSync(`${text}\x01`, salt, 32).toString("base64url")}`;
+};
 
 const onApp = (role: string, allows: Permission["allows"]): AccessChange[] => [
   { kind: "add role", role },
@@ -63,7 +68,7 @@ export class SecuredCluster implements AsyncDisposable {
       ...userWith("operator", operatorRole),
       ...userWith("reader", "reads"),
       ...userWith("blind", "writes"),
-      ...userWith("writer", "both", await hashPassword(password, false)),
+      ...userWith("writer", "both", hashWithoutCost(password)),
       { kind: "add user", user: "idle", password: null },
       { kind: "revoke certificate", serial: cluster.serialOf("thief") },
       { kind: "enable" },

@@ -5,13 +5,12 @@ import type { NodeId } from "../../../src/model/index.ts";
 import { DiskFullError, nodeFiles } from "../../../src/service/host/index.ts";
 import type { ReplicaStatus } from "../../../src/service/replication/index.ts";
 import { readReplicaConfiguration } from "../../../src/service/server/index.ts";
-import { hashPassword } from "../../../src/service/wire/passwords.ts";
 import { fillingFiles } from "../../chaos/harness/filling-files.ts";
 import { EtcdClient } from "../../support/etcd-client.ts";
 import { until } from "../../support/until.ts";
 import { Connections, isOffered, type Login, protocols } from "./protocols.ts";
 import type { Row } from "./rows.ts";
-import { type Certified, password, SecuredCluster } from "./secured-cluster.ts";
+import { type Certified, hashWithoutCost, password, SecuredCluster } from "./secured-cluster.ts";
 
 const key = Buffer.from("app/key");
 const range = { key: Buffer.from("app/"), range_end: Buffer.from("app0"), serializable: true };
@@ -115,7 +114,7 @@ it("a follower that is behind for space serves the leader's data, under the lead
   await cluster.change(
     { kind: "revoke role", user: "reader", role: "reads" },
     { kind: "delete user", user: "operator" },
-    { kind: "set password", user: "writer", password: await hashPassword("another", false) },
+    { kind: "set password", user: "writer", password: hashWithoutCost("another") },
   );
   await expectRefused(cluster, id, reads, "reader");
   await expectRefused(cluster, id, [...forUsers, defragment, { etcd: ["HashKV", {}] }], "operator");

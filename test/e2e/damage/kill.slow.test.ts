@@ -66,7 +66,7 @@ const doubtfulTears: readonly (readonly [string, Tear])[] = [
     },
   ],
   [
-    "writes that the superblock has missed, as those of an older release",
+    "writes that the superblock has missed",
     async (replicas, directory) => {
       const position = readFileSync(join(directory, "superblock")).subarray(0, contentOffset);
       await replicas.startOne(0);

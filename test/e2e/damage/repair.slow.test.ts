@@ -285,7 +285,7 @@ it("a superblock that a full disk has delayed is created later, and then no repl
   const directory = directoryOf(replicas, 0);
   const paths = superblockNames.map((name) => join(directory, name));
   const identity = join(directory, "replica.json");
-  // The directory of an older release.
+  // A directory that has never had a superblock.
   for (const path of paths) rmSync(path);
   writeFileSync(identity, readFileSync(identity, "utf8").replace(/,\s*"hasSuperblock": true/, ""));
   const disk = fillingFiles(nodeFiles, DiskFullError);

@@ -43,7 +43,7 @@ it("the file store and the log read and write while another part of the process 
   await using local = await LocalReplicas.start({ replicas: 1, only: [] });
   const program = `
     import { openSync } from "node:fs";
-    import { nodeFiles } from "quorate/node";
+    import { nodeFiles } from "#internals";
     const paths = Array.from({ length: 200 }, (_, at) => process.argv[1] + at);
     for (const path of paths) await nodeFiles.writeSmall(path, Uint8Array.of(7));
     const readers = paths.map((path) => nodeFiles.openReader(path));
@@ -71,7 +71,7 @@ it("a write waits while another part of the process holds all descriptors", asyn
   await using local = await LocalReplicas.start({ replicas: 1, only: [] });
   const program = `
     import { closeSync, openSync } from "node:fs";
-    import { nodeFiles } from "quorate/node";
+    import { nodeFiles } from "#internals";
     const held = [];
     try { for (;;) held.push(openSync("/dev/null")); } catch {}
     setTimeout(() => held.forEach((file) => closeSync(file)), 300);

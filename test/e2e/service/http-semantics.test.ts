@@ -82,7 +82,7 @@ it("a precondition header is honoured after 3,000 other headers", async () => {
   expect(await statuses(message("PUT /kv/a", `${"x: y\r\n".repeat(3_000)}If-Match: "1"`))).toEqual([412]);
 });
 
-it("a page cursor is accepted as returned, URL-encoded again, and in the format of release 0.2.0", async () => {
+it("a page cursor is accepted as returned, URL-encoded again, and as a URL-encoded key", async () => {
   await statuses(message("PUT /kv/c/%C3%A4%201"), message("PUT /kv/c/%C3%A4%202"));
   const { next } = await page("c/?prefix&limit=1");
   for (const after of [next, encodeURIComponent(next), "c/%c3%a4%201"])

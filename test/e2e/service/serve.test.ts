@@ -7,15 +7,8 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { replicate } from "../../../src/course/service-scenarios/replication/replicate.ts";
 import { KeyValueClient, readClusterFile, ServiceConnection } from "../../../src/entries/client.ts";
-import {
-  freePorts,
-  issueCertificates,
-  makeLocalCluster,
-  NodeHost,
-  ReplicaServer,
-  readReplicaConfiguration,
-  serve,
-} from "../../../src/entries/node.ts";
+import { issueCertificates, NodeHost, ReplicaServer, serve } from "../../../src/entries/node.ts";
+import { freePorts, makeLocalCluster, readReplicaConfiguration } from "../../../src/service/server/index.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorate-serve-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));

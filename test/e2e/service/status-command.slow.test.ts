@@ -31,6 +31,7 @@ const reportOf = (member: number) => ({
   configuration: { voters: [0, 1, 2], votersOutgoing: [], learners: [] },
   spaceLow: false,
   damageFound: 6,
+  unreached: [],
   syncPendingMs: 1_000,
   start: `start ${member}`,
 });

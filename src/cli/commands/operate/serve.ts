@@ -6,7 +6,7 @@ import { logEventsOf, writeLine } from "../../../service/server/log/log-line.ts"
 import { addressText } from "../../../service/wire/index.ts";
 import { usage } from "../../../tools/errors/cli-error.ts";
 import { exitCodes } from "../../options/cluster-options.ts";
-import { deprecatedAlias, type Finish } from "../../options/common-options.ts";
+import type { Finish } from "../../options/common-options.ts";
 import { retentionOption, withRetention } from "../../options/retention-option.ts";
 import { StopRequest } from "../../process/stop-request.ts";
 import { failureLines } from "../../terminal/say-failure.ts";
@@ -132,7 +132,6 @@ export const declareServe = (command: Command, finish: Finish): void => {
     .option("--bootstrap", "start a new cluster without waiting for all voters; only once, on one replica")
     .addOption(retentionOption("overrides the file"))
     .addOption(new Option("--omit-routine-lines").hideHelp())
-    .addOption(deprecatedAlias("--found", "bootstrap"))
     .addHelpText("after", exitCodes())
     .action(async (flags) => finish(await serve(flags)));
 };

@@ -15,11 +15,11 @@ export interface BackupHeader {
   readonly version: number;
   readonly cluster: string;
   /**
-   * Distinguishes the exported cluster from a later one with the same name. Absent if a replica ran a release before
-   * 0.3.0.
+   * Distinguishes the exported cluster from a later one with the same name. Absent if the backup was taken before
+   * the cluster's first epoch.
    */
   readonly origin?: number | undefined;
-  /** The prefix of the exported keys. Absent if all keys were exported, and in backups of releases before 0.3.0. */
+  /** The prefix of the exported keys. A backup without it counts as a backup of all keys. */
   readonly prefix?: string | undefined;
   /** The revision of the store at which the backup was taken. */
   readonly revision: number;

@@ -58,9 +58,6 @@ export interface Output {
   readonly write: (bytes: string | Uint8Array) => Promise<void>;
 }
 
-/**
- * The number that distinguishes this cluster from others with its name; undefined while a replica runs a release before
- * 0.3.0.
- */
+/** The number that distinguishes this cluster from others with its name; undefined before the first epoch. */
 const originOf = async ({ connection }: KeyValueClient): Promise<number | undefined> =>
   [...(await connection.status()).values()].find((report) => report?.origin !== undefined)?.origin;

@@ -126,13 +126,7 @@ export const saveSnapshot = async (options: SaveOptions, output: Output): Promis
       if (!(end instanceof DownloadError)) return end;
       if (!failures.has(source.member)) failures.set(source.member, end);
     }
-    const isLate = performance.now() > until;
-    const isComplete = isLate || failures.size === (only === undefined ? statuses.size : 1);
-    if (isComplete && failures.size > 0 && [...failures.values()].every(({ why }) => why === "unsupported"))
-      throw new BackupError(
-        `no snapshot was saved: ${failuresText(failures)}. Upgrade one replica, or use \`quorate kv export\``,
-      );
-    if (isLate) {
+    if (performance.now() > until) {
       const cause =
         failuresText(failures) || `${only === undefined ? "no replica responds" : `replica ${only} does not respond`}`;
       const remedy = consistency === "linearizable" ? "Without a majority, add --serializable" : "Try again later";

@@ -1,6 +1,5 @@
 import type { NodeId } from "../../../model/index.ts";
 import type { Address } from "../../host/index.ts";
-import { snapshotFilesFeature } from "../../host/transport/features.ts";
 import { isAccessRefusal } from "../../replication/access-control.ts";
 import type { AccessRefusal, Consistency } from "../../replication/index.ts";
 import { livenessCheckMs } from "../../wire/frame-socket.ts";
@@ -18,7 +17,7 @@ export class DownloadError extends Error {
   override readonly name: string = "DownloadError";
   readonly code: "DOWNLOAD" = "DOWNLOAD";
   readonly member: NodeId;
-  readonly why: Refusal["why"] | "unsupported" | "broken";
+  readonly why: Refusal["why"] | "broken";
 
   constructor(member: NodeId, why: DownloadError["why"], predicate: string) {
     super(`replica ${member} ${predicate}`);
@@ -69,12 +68,7 @@ const openLink = async (connector: Connector, options: DownloadOptions, inbox: I
   const link: ReplicaLink = await connector(
     { member, address, signal: new AbortController().signal, timeoutMs: firstMs },
     {
-      onOpen(features) {
-        // A replica of an older release would close the connection on a request for a snapshot.
-        if (!features.includes(snapshotFilesFeature))
-          return fail(inbox, new DownloadError(member, "unsupported", "runs a release before 0.3.0"));
-        link.send({ kind: "save snapshot", consistency } satisfies SnapshotRequest);
-      },
+      onOpen: () => link.send({ kind: "save snapshot", consistency } satisfies SnapshotRequest),
       onMessage(message) {
         const response = message as SnapshotResponse;
         if (response.kind === "snapshot refused") return fail(inbox, refusalError(member, response));

@@ -37,7 +37,7 @@ export interface CheckedCalls<Command, Answer, Query, Result> {
   readonly askProgress: () => void;
   /** Sends an operator request to the leader; null on PBFT. @throws OperatorError. */
   readonly lead: ((request: LeaderRequest) => Promise<void>) | null;
-  /** For each replica that is not connected: its address and the last error. */
+  /** For each replica that is not connected or is too old: its address and the cause. */
   readonly failures: () => ReadonlyMap<NodeId, string>;
   /** Whether the connection to some replica waits for the first lookup of its name. */
   readonly awaitsLookup: () => boolean;

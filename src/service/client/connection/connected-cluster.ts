@@ -1,6 +1,6 @@
 import type { NodeId } from "../../../model/index.ts";
-import { isWildcard } from "../../host/address.ts";
 import type { Address, SessionNews } from "../../host/index.ts";
+import { isTooOld, tooOldText } from "../../host/transport/upgrade-window.ts";
 import type { OperatorAnswer, ReplicaReport } from "../../wire/client-protocol.ts";
 import type { ClusterFile } from "../../wire/cluster-file.ts";
 import { ConfigurationError } from "../../wire/configuration-error.ts";
@@ -59,6 +59,8 @@ export class ConnectedCluster {
   #missing: { readonly leader: NodeId; readonly sinceMs: number } | null = null;
   readonly #pending = new Map<number, Pending>();
   #last = 0;
+  /** The replicas whose latest report shows a release that is too old, although their greeting did not. */
+  readonly #tooOld = new Set<NodeId>();
   /** If true, the client ignores what replicas report, and uses only the members and addresses in its own file. */
   readonly #isFixed: boolean;
   /** Set when the client is closed. */
@@ -101,6 +103,7 @@ export class ConnectedCluster {
       await this.#anyReplica();
       for (const [member, report] of await this.#statusOf(others)) reports.set(member, report);
     }
+    if (this.#tooOld.size > 0 && reports.values().every((report) => report === null)) throw this.#noReplicaError();
     return new Map(this.members.map((member) => [member, reports.get(member) ?? null]));
   }
 
@@ -110,7 +113,6 @@ export class ConnectedCluster {
     await sendToLeader(
       {
         status: () => this.status(),
-        featuresOf: (member) => this.connections.featuresOf(member),
         ask: (member, one, timeoutMs) => this.#ask(member, one, timeoutMs),
         isClosed: () => this.#closed !== null,
       },
@@ -118,9 +120,18 @@ export class ConnectedCluster {
     );
   }
 
+  /** For each replica that is not connected or is too old: its address and the cause. */
+  get failures(): ReadonlyMap<NodeId, string> {
+    const failures = new Map(this.connections.failures);
+    for (const [member, address] of this.connections.addresses)
+      if (this.#tooOld.has(member) && this.connections.isOpen(member))
+        failures.set(member, `${addressText(address)} (it ${tooOldText})`);
+    return failures;
+  }
+
   /** Names the replicas that could not be reached, for the message of an error that their absence may have caused. */
   get unreachable(): string {
-    const { failures } = this.connections;
+    const { failures } = this;
     return failures.size === 0 ? "" : ` Unreachable: ${[...failures.values()].join(", ")}.`;
   }
 
@@ -160,6 +171,11 @@ export class ConnectedCluster {
   async #reportOf(member: NodeId): Promise<ReplicaReport | null> {
     const answer = await this.#ask(member, { kind: "status" }, statusMs).catch(() => "lost" as const);
     if (typeof answer === "string" || answer.kind !== "report") return null;
+    if (isTooOld(answer.report.version)) {
+      this.#tooOld.add(member);
+      return null;
+    }
+    this.#tooOld.delete(member);
     this.#updateMembers(answer.report);
     return answer.report;
   }
@@ -207,8 +223,7 @@ export class ConnectedCluster {
   }
 
   #addAddress(id: NodeId, address: Address | undefined): void {
-    // Releases before 0.6.0 report the address that they listen on, which would lead to the client's own machine.
-    if (address === undefined || isWildcard(address.host)) return;
+    if (address === undefined) return;
     const text = addressText(address);
     const others = (this.#reported.get(id) ?? []).filter((other) => addressText(other) !== text);
     this.#reported.set(id, [address, ...others].slice(0, reportedMax));
@@ -240,8 +255,11 @@ export class ConnectedCluster {
       await new Promise((resolve) => setTimeout(resolve, 5));
     }
     if (this.#closed !== null) throw this.#closed;
-    if (this.connections.open.length === 0)
-      throw new OperatorError("unreachable", `no replica can be reached.${this.unreachable}`);
+    if (this.connections.open.length === 0) throw this.#noReplicaError();
+  }
+
+  #noReplicaError(): OperatorError {
+    return new OperatorError("unreachable", `no replica can be reached.${this.unreachable}`);
   }
 
   #ask(member: NodeId, request: UnsentRequest, timeoutMs: number): Promise<OperatorAnswer | "unsent" | "lost"> {

@@ -1,5 +1,4 @@
 import { describe, expect, it } from "vitest";
-import { endsRequestsFeature } from "../../host/transport/features.ts";
 import type { ReplicaReport } from "../../wire/client-protocol.ts";
 import { type LeaderRequest, type OperatedCluster, sendToLeader } from "./leader-request.ts";
 
@@ -7,7 +6,7 @@ import { type LeaderRequest, type OperatedCluster, sendToLeader } from "./leader
 type Reaction = readonly [answer: "done" | "lost" | { readonly why: string }, next: number, term: number];
 
 /** Sends a request to a cluster that replica 0 leads in term 1. */
-const outcomeOf = async (request: LeaderRequest, features: readonly string[], ...reactions: Reaction[]) => {
+const outcomeOf = async (request: LeaderRequest, ...reactions: Reaction[]) => {
   let leader = 0;
   let term = 1;
   const asked: number[] = [];
@@ -17,7 +16,6 @@ const outcomeOf = async (request: LeaderRequest, features: readonly string[], ..
       statuses++;
       return new Map([[leader, { member: leader, role: "leader", leader, term } as ReplicaReport]]);
     },
-    featuresOf: () => features,
     async ask(member) {
       const [answer, ...next] = reactions[asked.push(member) - 1]!;
       leader = next[0];
@@ -34,33 +32,20 @@ const outcomeOf = async (request: LeaderRequest, features: readonly string[], ..
   return { end, asked, statuses };
 };
 
-const current = [endsRequestsFeature];
 const unknown = { why: "outcome unknown" };
 
 describe("a transfer", () => {
-  it.each<[string, readonly string[], Reaction, string]>([
-    [
-      "fails if the leader says that another replica was elected",
-      current,
-      [{ why: "not elected" }, 0, 3],
-      "not elected, no",
-    ],
-    ["may still happen if the successor is late", current, [unknown, 0, 1], "outcome unknown, maybe"],
-    ["succeeds if the connection ends and its target leads", current, ["lost", 1, 2], "done"],
-    ["fails if the connection ends and another replica leads", current, ["lost", 2, 3], "not elected, no"],
-    ["fails if an older leader reports success, but another replica leads", [], ["done", 2, 3], "not elected, no"],
-    ["succeeds if an older leader reports success, and its target leads", [], ["done", 1, 2], "done"],
-  ])("%s, and is sent once", async (_what, features, reaction, end) => {
-    expect(await outcomeOf({ kind: "transfer", to: 1 }, features, reaction)).toMatchObject({ end, asked: [0] });
+  it.each<[string, Reaction, string]>([
+    ["fails if the leader says that another replica was elected", [{ why: "not elected" }, 0, 3], "not elected, no"],
+    ["may still happen if the successor is late", [unknown, 0, 1], "outcome unknown, maybe"],
+    ["succeeds if the connection ends and its target leads", ["lost", 1, 2], "done"],
+    ["fails if the connection ends and another replica leads", ["lost", 2, 3], "not elected, no"],
+  ])("%s, and is sent once", async (_what, reaction, end) => {
+    expect(await outcomeOf({ kind: "transfer", to: 1 }, reaction)).toMatchObject({ end, asked: [0] });
   });
 
   it("goes to the next leader if the first one refuses it before it begins", async () => {
-    const outcome = await outcomeOf(
-      { kind: "transfer", to: 1 },
-      current,
-      [{ why: "not leader" }, 2, 2],
-      ["done", 1, 3],
-    );
+    const outcome = await outcomeOf({ kind: "transfer", to: 1 }, [{ why: "not leader" }, 2, 2], ["done", 1, 3]);
     expect(outcome).toEqual({ end: "done", asked: [0, 2], statuses: 2 });
   });
 });
@@ -69,11 +54,11 @@ describe("a change of members with an unknown outcome", () => {
   const change = { kind: "change members", voters: [3], learners: [], removed: [] } as const;
 
   it("waits while the next leader completes it", async () => {
-    const outcome = await outcomeOf(change, current, [unknown, 1, 2], [{ why: "busy" }, 1, 2], ["done", 1, 2]);
+    const outcome = await outcomeOf(change, [unknown, 1, 2], [{ why: "busy" }, 1, 2], ["done", 1, 2]);
     expect(outcome).toMatchObject({ end: "done", asked: [0, 1, 1] });
   });
 
   it("may have happened, although the next leader refuses it", async () => {
-    expect((await outcomeOf(change, current, ["lost", 1, 2], [{ why: "lags" }, 1, 2])).end).toBe("lags, maybe");
+    expect((await outcomeOf(change, ["lost", 1, 2], [{ why: "lags" }, 1, 2])).end).toBe("lags, maybe");
   });
 });

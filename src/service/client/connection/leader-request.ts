@@ -1,16 +1,12 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { NodeId } from "../../../model/index.ts";
-import { endsRequestsFeature } from "../../host/transport/features.ts";
 import type { Happened } from "../../replication/index.ts";
-import { epochsFeature } from "../../replication/timeline.ts";
 import type { OperatorAnswer, OperatorRequest, ReplicaReport } from "../../wire/client-protocol.ts";
 import { ClientClosedError, OperatorError } from "../service-errors.ts";
 import { refusalText } from "./refusal-text.ts";
 
 const operatorMs = 15_000;
 const retryMs = 100;
-/** Interval between two checks whether a leader of an older release was replaced. */
-const successorMs = 1_000;
 
 /** An operator's request, before it has an id. */
 export type UnsentRequest = OperatorRequest extends infer R
@@ -25,7 +21,6 @@ export type LeaderRequest = Exclude<UnsentRequest, { readonly kind: "status" }>;
 /** What a request needs of the client's view of the cluster. */
 export interface OperatedCluster {
   status(): Promise<ReadonlyMap<NodeId, ReplicaReport | null>>;
-  featuresOf(member: NodeId): readonly string[];
   /** "unsent" if the replica is not connected, "lost" if the connection ends before the answer. */
   ask(member: NodeId, request: UnsentRequest, timeoutMs: number): Promise<OperatorAnswer | "unsent" | "lost">;
   isClosed(): boolean;
@@ -58,35 +53,10 @@ const successorIn = (reports: readonly (ReplicaReport | null)[], term: number): 
   return latest.leader;
 };
 
-const featureOf = (request: LeaderRequest): string | null => {
-  if (request.kind === "enable") return request.feature;
-  return request.kind === "restore" ? epochsFeature : null;
-};
-
 const failureOf = (answer: OperatorAnswer | "unsent" | "lost"): Failure => {
   if (answer === "unsent") return "not leader";
   if (answer === "lost") return "outcome unknown";
   return answer.kind === "failed" ? answer.why : null;
-};
-
-/**
- * Sends a request to a leader of a release before 0.4.0. Such a leader may never answer if it steps down, and reports a
- * transfer as "done" no matter which replica leads next.
- */
-const askOlderLeader = async (
-  cluster: OperatedCluster,
-  { member, term }: ReplicaReport,
-  request: LeaderRequest,
-  timeoutMs: number,
-): Promise<Failure> => {
-  const asked = cluster.ask(member, request, timeoutMs);
-  for (;;) {
-    let answer = await Promise.race([asked, sleep(successorMs, null, { ref: false })]);
-    // If the leader was replaced, the request counts as lost, unless its answer has arrived in the meantime.
-    if (answer === null && successorIn(await reportsOf(cluster), term) !== null)
-      answer = await Promise.race([asked, "lost" as const]);
-    if (answer !== null) return failureOf(answer) ?? (request.kind === "transfer" ? "outcome unknown" : null);
-  }
 };
 
 const askLeader = async (
@@ -95,12 +65,7 @@ const askLeader = async (
   request: LeaderRequest,
   untilMs: number,
 ): Promise<Failure> => {
-  const features = cluster.featuresOf(leader.member);
-  const needed = featureOf(request);
-  // An older release would close the connection.
-  if (needed !== null && !features.includes(needed)) return "unsupported";
   const timeoutMs = Math.max(1, untilMs - performance.now());
-  if (!features.includes(endsRequestsFeature)) return askOlderLeader(cluster, leader, request, timeoutMs);
   return failureOf(await cluster.ask(leader.member, { ...request, acceptsUnknown: true }, timeoutMs));
 };
 

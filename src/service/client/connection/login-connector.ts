@@ -1,4 +1,3 @@
-import { usersFeature } from "../../host/transport/features.ts";
 import type { LoginRequest, LoginResponse } from "../../wire/login-protocol.ts";
 import type { LoginOptions } from "../client-options.ts";
 import type { Connector, ReplicaLink } from "./replica-link.ts";
@@ -27,8 +26,6 @@ export const withLogin = (connector: Connector, { user, password }: LoginOptions
     };
     const link: ReplicaLink = await connector(target, {
       onOpen(features) {
-        // Skip the login: access control cannot be enabled while a replica runs an older release.
-        if (!features.includes(usersFeature)) return events.onOpen(features);
         announced = features;
         logIn();
       },

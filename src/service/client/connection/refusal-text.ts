@@ -18,7 +18,7 @@ const refusalTexts: { readonly [K in OperationRefusal | AccessRefusal]: string }
   "too early": "it has only just become leader; try again",
   impossible: "no voter would be left, or the named replica does not have the required role",
   "disk full": "its disk is full, and no other voter has space",
-  unsupported: "a member runs an older release, or was not reached yet: upgrade all replicas, then try again",
+  unsupported: "a member is down or runs an older release: start and upgrade all replicas, then try again",
   lags: "the replica has not caught up yet; try again later",
   "no majority":
     "a majority of the voters would not be running afterwards, so the cluster would stop. Check the id, and see in `quorate status` which replicas are down or behind",

@@ -143,12 +143,9 @@ export class ServerConnections {
     return true;
   }
 
-  /**
-   * Stops reading from a replica, unless it runs release 0.1.0, which disconnects slow readers. A replica of that
-   * release announces no features.
-   */
+  /** Stops reading from a replica. */
   pause(member: NodeId): void {
-    if (this.featuresOf(member).length > 0) this.#servers.get(member)?.link?.pause();
+    this.#servers.get(member)?.link?.pause();
   }
 
   /** Continues reading from a replica. */
@@ -172,8 +169,8 @@ export class ServerConnections {
   }
 
   /**
-   * The features that a replica announced on this connection. Messages that newer releases added are sent only to a
-   * replica that supports them.
+   * The features that a replica announced on this connection. A message that needs a negotiated feature is sent only to
+   * a replica that has it.
    */
   featuresOf(member: NodeId): readonly string[] {
     return this.#servers.get(member)?.features ?? [];

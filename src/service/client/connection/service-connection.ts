@@ -148,7 +148,7 @@ export class ServiceConnection<Command, Answer, Query, Result> implements AsyncD
       follow: (query: Query, signal, follower) => this.#follow(query, signal, follower),
       askProgress: () => this.#host.requests.askProgress!(),
       lead: pbft === null ? (request) => this.#cluster.lead(request) : null,
-      failures: () => this.#cluster.connections.failures,
+      failures: () => this.#cluster.failures,
       awaitsLookup: () => this.#cluster.connections.awaitsLookup,
       stopped: this.#stopped.signal,
     });

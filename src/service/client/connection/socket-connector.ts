@@ -1,6 +1,7 @@
 import type { Socket } from "node:net";
 import type { Security } from "../../host/index.ts";
-import { heartbeatsFeature } from "../../host/transport/features.ts";
+import { lacksRequiredFeature } from "../../host/transport/features.ts";
+import { tooOldText } from "../../host/transport/upgrade-window.ts";
 import { clientProtocol, type ReplicaHello } from "../../wire/client-protocol.ts";
 import { addressText } from "../../wire/configuration-fields.ts";
 import { FrameSocket } from "../../wire/frame-socket.ts";
@@ -22,10 +23,10 @@ const linkOver = (
   const onHello = (hello: ReplicaHello): void => {
     if (hello.kind === "refused") throw new Error(`refused: ${hello.why}`);
     if (hello.member !== member) throw new Error(`${addressText(address)} is replica ${hello.member}, not ${member}`);
+    if (!Array.isArray(hello.features) || lacksRequiredFeature(hello.features)) throw new Error(`it ${tooOldText}`);
     isOpen = true;
-    const features = hello.features ?? [];
-    if (features.includes(heartbeatsFeature)) frames.startHeartbeats();
-    events.onOpen(features);
+    frames.startHeartbeats();
+    events.onOpen(hello.features);
   };
   const onValue = (value: unknown): void => (isOpen ? events.onMessage(value) : onHello(value as ReplicaHello));
   const frames = new FrameSocket(socket, limits, { onValue, onEnd: events.onEnd }, true);

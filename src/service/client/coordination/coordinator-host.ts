@@ -1,5 +1,6 @@
 import { type Bound, type Module, type Sessions, stack } from "../../../model/index.ts";
 import { onAbort } from "../../host/abort-actions.ts";
+import { isAccessRefusal } from "../../replication/access-control.ts";
 import type { CommandOutcome, Consistency, QueryOutcome } from "../../replication/index.ts";
 import { coordinator } from "../../store/coordinator/coordinator.ts";
 import type { Coordinator, Ending, Grant } from "../../store/coordinator/coordinator-port.ts";
@@ -8,7 +9,7 @@ import type { StoreAnswer, StoreCommand, StoreEvent, StoreQuery, StoreResult } f
 import type { Follower } from "../connection/checked-calls.ts";
 import { ClientHost, sessionsOfClient } from "../connection/client-host.ts";
 import type { StoreCalls } from "../kv/store-calls.ts";
-import { errorOf } from "../kv/store-errors.ts";
+import { errorOf, KeyValueError, replyOf } from "../kv/store-errors.ts";
 import { ClientClosedError, CommandError, QueryError } from "../service-errors.ts";
 import { retryDuringOutages } from "./outages.ts";
 
@@ -103,6 +104,8 @@ export class CoordinatorHost {
     onProgress: (calls, position) => this.#deliverSoon({ kind: "progressed", calls, position }),
   };
   #last = 0;
+  #isReached = false;
+  #reaching: Promise<void> | null = null;
   #hasWarned = false;
   #closed: Error | null = null;
 
@@ -127,13 +130,32 @@ export class CoordinatorHost {
   }
 
   /**
-   * Waits, also through outages, until the store supports watches, leases and locks, or the signal is aborted.
+   * Waits until the store has answered this client once, or the signal is aborted. The module retries silently, so a
+   * wrong address, user or state machine has to be noticed before it starts.
    *
-   * @throws UnsupportedError.
+   * @throws UnsupportedError, QueryError, KeyValueError, ConfigurationError.
    */
+  async reach(signal: AbortSignal | undefined): Promise<void> {
+    if (this.#isReached || signal?.aborted === true) return;
+    this.#reaching ??= this.#askStore().finally(() => {
+      this.#reaching = null;
+    });
+    await new Promise<void>((resolve, reject) => {
+      this.#reaching!.then(resolve, reject).finally(signal && onAbort(signal, resolve));
+    });
+  }
+
+  async #askStore(): Promise<void> {
+    // Every user may ask for this lease, which never exists.
+    const { why } = replyOf("refused", await this.store.query({ kind: "lease", lease: 0 }, "linearizable", undefined));
+    if (isAccessRefusal(why)) throw new KeyValueError(why);
+    this.#isReached = true;
+  }
+
+  /** Same as `reach`, but waits through outages. */
   ready(signal: AbortSignal | undefined): Promise<void> {
     return retryDuringOutages(
-      () => this.store.enabled(signal),
+      () => this.reach(signal),
       ({ message }) => {
         // Warn once: a wrong address or certificate looks like an outage, and the program would otherwise hang
         // silently.

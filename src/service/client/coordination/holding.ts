@@ -84,7 +84,7 @@ export const acquire = async (host: CoordinatorHost, options: AcquireOptions): P
   const { signal, lock } = options;
   const waits = lock?.waits === true;
   const once = async (): Promise<Holding | Exclude<End, Error>> => {
-    await (waits ? host.ready(signal) : host.store.enabled(signal));
+    await (waits ? host.ready(signal) : host.reach(signal));
     if (signal?.aborted === true) return "released";
     const end = await tryToAcquire(host, options);
     if (isError(end)) throw end;

@@ -28,7 +28,7 @@ const deletionOf = (first: Bytes, last: Bytes, revision: number): KeyValueOperat
 
 /**
  * Deletes the first keys of a range, all at one revision. It deletes at most `limit` keys, and at least one unless the
- * range is empty. It reads the keys and then deletes them in a transaction, which replicas of every release understand.
+ * range is empty. It reads the keys and then deletes them in a transaction.
  */
 export const deleteFirst = async (
   { query, execute }: Pick<RawCalls, "query" | "execute">,

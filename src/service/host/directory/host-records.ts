@@ -38,7 +38,7 @@ const hasDataOfModules = (image: DiskImage): boolean =>
 
 /**
  * Data that the host keeps in the log besides that of the modules: the number of starts, the directories of other
- * members, and how the cluster was founded. Older releases ignore records that they do not know.
+ * members, and how the cluster was founded.
  */
 export class HostRecords {
   readonly #log: RecordLog;
@@ -102,7 +102,7 @@ export class HostRecords {
   }
 
   /** Remembers the directory of a member and its latest boot. */
-  async meet(peer: NodeId, directory: string, boots: readonly Boot[] = []): Promise<void> {
+  async meet(peer: NodeId, directory: string, boots: readonly Boot[]): Promise<void> {
     const latest = boots.at(-1);
     const known = this.#records.get(bootOf(peer)) as Boot | undefined;
     const isKnown = this.directoryOf(peer) === directory;
@@ -113,7 +113,7 @@ export class HostRecords {
     });
   }
 
-  /** How the cluster was founded; null if it was not, or by a release without founding records. */
+  /** How the cluster was founded; null if the directory has no such record. */
   founding(self: NodeId, directory: string): FoundingRecord | null {
     const founding = this.#records.get("founding") as Omit<FoundingRecord, "directories"> | undefined;
     if (founding === undefined) return null;

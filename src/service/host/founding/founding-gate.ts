@@ -17,8 +17,6 @@ import {
 /** Time for missing voters to respond before a founder chosen by an operator continues without them. */
 const missingVotersMs = 3_000;
 const checkMs = 1_000;
-/** Time for a voter of release 0.1.0 to refuse this directory. Such a refusal comes after its greeting. */
-const refusalMs = 2_000;
 /** Delay before the operator is notified, since replicas are often started one after the other. */
 const reportAfterMs = 30_000;
 
@@ -60,7 +58,7 @@ const otherDirectoryText = (self: NodeId, peer: NodeId, known: string, actual: s
  */
 export class FoundingGate implements DirectoryGate {
   readonly #options: FoundingGateOptions;
-  readonly #reached = new Map<NodeId, ReachedVoter & { readonly since: number }>();
+  readonly #reached = new Map<NodeId, ReachedVoter>();
   readonly #reminders = new RepeatSummary<null>(1, () => this.#remind());
   #record: FoundingRecord | null;
   #missing: readonly NodeId[] | null = null;
@@ -115,7 +113,7 @@ export class FoundingGate implements DirectoryGate {
     return { boots, state: this.#record === null ? { kind: "unrecorded" } : { kind: "founded", ...this.#record } };
   }
 
-  refusalOf({ from, directory, boots = [] }: Hello): Pick<Refusal, "reason" | "message"> | null {
+  refusalOf({ from, directory, boots }: Hello): Pick<Refusal, "reason" | "message"> | null {
     const { self, records, admitsForgetful } = this.#options;
     if (admitsForgetful) return null;
     const known = records.directoryOf(from);
@@ -130,15 +128,15 @@ export class FoundingGate implements DirectoryGate {
 
   sessionOpened({ from, directory, boots, state }: Hello): void {
     if (this.#missing !== null) {
-      this.#reached.set(from, { directory, state: state ?? { kind: "silent" }, since: performance.now() });
+      this.#reached.set(from, { directory, state });
       void this.#step();
       return;
     }
     const { records, self } = this.#options;
-    const isLate = this.#record !== null && state !== undefined && admitsLateVoter(this.#record, self, from, state);
+    const isLate = this.#record !== null && admitsLateVoter(this.#record, self, from, state);
     // Don't record the directory of a member that is still waiting for the founding. Nothing depends on that directory
     // yet, so the member may lose its disk and come back with another one.
-    if (state?.kind === "new" && !isLate) return;
+    if (state.kind === "new" && !isLate) return;
     const stored = records.meet(from, directory, boots).then(() => {
       this.#record = records.founding(self, this.#options.directory);
       if (isLate) this.#options.greetAgain(from);
@@ -167,14 +165,6 @@ export class FoundingGate implements DirectoryGate {
     else if (reason === "removed") this.#options.onEvent({ kind: "removed", peer });
   }
 
-  /** The reached voters, without those that may still refuse this directory. */
-  #settledVoters(): ReadonlyMap<NodeId, ReachedVoter> {
-    const now = performance.now();
-    return new Map(
-      [...this.#reached].filter(([, { state, since }]) => state.kind !== "silent" || now - since > refusalMs),
-    );
-  }
-
   async #step(): Promise<void> {
     if (this.#missing === null || this.#isStoring || this.#isOver) return;
     const { self, directory, records, founding, onFounded } = this.#options;
@@ -183,7 +173,7 @@ export class FoundingGate implements DirectoryGate {
       self,
       directory,
       voters,
-      reached: this.#settledVoters(),
+      reached: this.#reached,
       founds,
       hasWaited: this.#hasWaited,
     });

@@ -24,14 +24,13 @@ export type DirectoryState =
   /** It has never voted. `founds`: an operator chose this replica to found the cluster. */
   | { readonly kind: "new"; readonly founds: boolean }
   | ({ readonly kind: "founded" } & FoundingRecord)
-  /** It has data, written by a release without founding records or by a replica that joined later. */
+  /** It has data but no founding record, as a replica that joined later does. */
   | { readonly kind: "unrecorded" };
 
 /** A voter with an open connection. */
 export interface ReachedVoter {
   readonly directory: string;
-  /** `silent`: it runs release 0.1.0, which reports nothing. It counts as new, unless it refuses this replica. */
-  readonly state: DirectoryState | { readonly kind: "silent" };
+  readonly state: DirectoryState;
 }
 
 /** What a replica with a new directory knows. */

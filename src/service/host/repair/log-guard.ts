@@ -32,7 +32,7 @@ const bootsIn = (records: readonly KeptRecord[]): number =>
   (records.find(({ path, name }) => path === hostPath && name === bootsRecord)?.value as number | undefined) ?? 0;
 
 /**
- * Whether the log counts more starts than the superblock does. Then an older release, which ignores the superblock, has
+ * Whether the log counts more starts than the superblock does. Then a process that did not update the superblock has
  * used the directory since.
  */
 export const missesBoots = (records: readonly KeptRecord[], image: DiskImage): boolean =>

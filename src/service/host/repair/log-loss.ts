@@ -25,7 +25,8 @@ export type LogLoss =
 
 /**
  * Whether a log ends exactly as a kill leaves it. An intact batch beyond the position shows that the position is
- * outdated despite its seal: an older release has run since, or the volume was detached without a restart.
+ * outdated despite its seal: a process has written without updating the superblock, or the volume was detached without
+ * a restart.
  */
 const endsAsKilled = ({ sequence, end, fileBytes }: LogTail, { synced, isExact }: LogEvidence): boolean =>
   isExact && sequence === synced?.sequence && end === synced.end && fileBytes >= synced.fileBytes;

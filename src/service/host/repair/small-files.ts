@@ -1,6 +1,6 @@
 /*
- * The small JSON files of a data directory have no checksum, since older releases read and write them too. Instead, the
- * superblock has a copy of each. Comparing a file with its copy reveals damage, and the copy replaces a damaged file.
+ * The small JSON files of a data directory have no checksum. Instead, the superblock has a copy of each. Comparing a
+ * file with its copy reveals damage, and the copy replaces a damaged file.
  */
 import { DiskFullError, isUnreadable } from "../errors.ts";
 import type { Files } from "../files/files.ts";

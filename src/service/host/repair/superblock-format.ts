@@ -6,8 +6,8 @@
  *                28 seal: a checksum of bytes 0–23 and the id of the page cache that received them, or 0
  *   the rest     0 length   4 checksum   8 encoded content
  *
- * Integers are little-endian, and those of 8 bytes are doubles. Release 0.4.0 neither reads nor writes the seal, and
- * invalidates it by changing the position.
+ * Integers are little-endian, and those of 8 bytes are doubles. A stored superblock may lack the seal, or have one that
+ * belongs to an earlier position.
  */
 import { crc32 } from "node:zlib";
 import { decode, encode } from "../../../model/index.ts";

@@ -67,7 +67,7 @@ it.each([
   await superblock.close();
 });
 
-it("a seal holds only in its page cache, and only until release 0.4.0 writes another position", () => {
+it("a seal holds only in its page cache, and only until another position is written without a seal", () => {
   const bytes = encodeSynced({ sequence: 1, end: 100, fileBytes: 200 }, "this boot");
   const isSealed = (id: string | null): boolean => decodeSuperblock(bytes, id).isSealed;
   expect(["this boot", "another boot", null].map(isSealed)).toEqual([true, false, false]);

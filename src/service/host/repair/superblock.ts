@@ -193,8 +193,7 @@ export class Superblock {
 
   /**
    * Handles a failed write of one file. If the disk has no room to create that file, the replica continues with the
-   * other file until the scan can create it. If the replica has never had a superblock, it continues without one, as
-   * releases before 0.4.0 do.
+   * other file until the scan can create it. If the replica has never had a superblock, it continues without one.
    */
   async #onFailure(file: SuperblockFile, error: unknown): Promise<void> {
     const other = this.#twins.find((twin) => twin !== file)!;

@@ -1,5 +1,5 @@
 import type { NodeHostOptions } from "../node-host-options.ts";
-import { pausableTimers, systemTimers, type TimerSource } from "./timer-source.ts";
+import { systemTimers, type TimerSource } from "./timer-source.ts";
 
 /** A symbol, so that the timer source is not among the public options. */
 const timerSourceKey = Symbol("timer source");
@@ -10,7 +10,6 @@ export const withTimerSource = <Options extends object>(options: Options, source
   [timerSourceKey]: source,
 });
 
-/** The timer source of a host. Also translates the deprecated option `holdsTimers`. */
+/** The timer source of a host. */
 export const timerSourceOf = (options: NodeHostOptions): TimerSource =>
-  (options as { readonly [timerSourceKey]?: TimerSource })[timerSourceKey] ??
-  (options.holdsTimers ? pausableTimers(options.holdsTimers) : systemTimers);
+  (options as { readonly [timerSourceKey]?: TimerSource })[timerSourceKey] ?? systemTimers;

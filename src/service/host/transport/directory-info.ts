@@ -1,13 +1,13 @@
-import { listOf, optional, type Shape, wholeNumber } from "../../../model/index.ts";
+import { listOf, type Shape, wholeNumber } from "../../../model/index.ts";
 import { isMap } from "../../../model/plain/realm.ts";
 import type { Boot } from "../directory/host-records.ts";
 import type { DirectoryState } from "../founding/founding.ts";
 
-/** The information about the sender's data directory in a greeting. Older releases neither send nor read it. */
+/** The information about the sender's data directory in a greeting. */
 export interface DirectoryInfo {
   /** The latest boots from the directory, the current one last. */
-  readonly boots?: readonly Boot[];
-  readonly state?: DirectoryState;
+  readonly boots: readonly Boot[];
+  readonly state: DirectoryState;
 }
 
 type Fields = { readonly [field: string]: unknown };
@@ -32,6 +32,5 @@ const isState: Shape = (value) => {
   );
 };
 
-/** Whether the directory information in a greeting is valid or absent. */
-export const isDirectoryInfo = ({ boots, state }: Fields): boolean =>
-  optional(listOf(isBoot))(boots) && optional(isState)(state);
+/** Whether the directory information in a received greeting is valid. */
+export const hasDirectoryInfo = ({ boots, state }: DirectoryInfo): boolean => listOf(isBoot)(boots) && isState(state);

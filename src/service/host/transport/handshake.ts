@@ -2,11 +2,13 @@ import type { Socket } from "node:net";
 import type { NodeId } from "../../../model/index.ts";
 import type { Address } from "../address.ts";
 import { FrameError, HandshakeError, type RefusalReason } from "../errors.ts";
-import { channelsAnnouncing, featureNames, featuresAmong } from "./features.ts";
+import { hasDirectoryInfo } from "./directory-info.ts";
+import { channelsAnnouncing, featureNames, featuresAmong, lacksRequiredFeature } from "./features.ts";
 import { FrameSplitter } from "./frame-splitter.ts";
 import type { PeerSession, TransportCounts } from "./peer-session.ts";
 import { certificateFault } from "./peer-tls.ts";
 import type { TransportOptions } from "./transport-options.ts";
+import { tooOldText } from "./upgrade-window.ts";
 import {
   greetingOf,
   type Hello,
@@ -150,7 +152,7 @@ export class Handshake {
 
   /** Why the sender of a greeting is refused, or null. `expected` is the member that this node connected to. */
   #refusalOf(hello: Hello, socket: Socket, expected: NodeId | null): HandshakeError | null {
-    const { cluster, self, directories, needed = new Set() } = this.#options;
+    const { cluster, self, directories, features, needed = new Set() } = this.#options;
     const { from } = hello;
     const refuse = (reason: RefusalReason, message: string): HandshakeError =>
       new HandshakeError(reason, message, from);
@@ -164,12 +166,15 @@ export class Handshake {
     const wrong = certificateFault(socket, cluster, from);
     if (wrong !== null) return refuse("certificate", wrong);
     const announced = featuresAmong(hello.channels);
+    if (lacksRequiredFeature(announced, features)) return refuse("older release", `member ${from} ${tooOldText}`);
     const missing = [...needed].filter((name) => !announced.includes(name));
     if (missing.length > 0)
       return refuse(
-        "protocol",
+        "older release",
         `member ${from} runs an older release, which cannot read the log (it does not know ${missing.join(", ")}): start the release of the other members`,
       );
+    // Checked after the release, so that a peer whose greeting lacks these fields learns the upgrade step.
+    if (!hasDirectoryInfo(hello)) return refuse("protocol", `member ${from} does not describe its data directory`);
     const refusal = directories.refusalOf(hello);
     if (refusal !== null) return refuse(refusal.reason, refusal.message);
     if (expected === null && hello.session <= (this.#lastSessions.get(from) ?? -1))

@@ -136,8 +136,8 @@ export class PeerSession {
   }
 
   /**
-   * Announces a planned stop by an answer without a ping, which releases before 0.6.0 ignore. It sends two, since the
-   * peer takes the first for a real answer if a ping is on its way.
+   * Announces a planned stop by an answer without a ping. It sends two, since the peer takes the first for a real
+   * answer if a ping is on its way.
    */
   announceStop(): void {
     this.#answerPing();

@@ -13,7 +13,7 @@ import { ListenError } from "../errors.ts";
 import type { HostEvent, TransportLimits } from "../node-host-options.ts";
 import { type Credentials, readCredentials } from "../tls/credentials.ts";
 import { type IssuedCertificates, issueCertificates } from "../tls/issue-certificates.ts";
-import { featureNames } from "./features.ts";
+import { channelsAnnouncing, featureNames } from "./features.ts";
 import { introductionsIn, introductionsOf, logged, type MemberOptions, withIntroduced } from "./introductions.ts";
 import { Transport } from "./transport.ts";
 import type { TransportEvent } from "./transport-options.ts";
@@ -38,6 +38,8 @@ interface Seen {
 
 const anotherDisk = { reason: "directory", message: "came back with another disk" } as const;
 
+const directoryInfo = { boots: [], state: { kind: "unrecorded" } } as const;
+
 const open: Transport[] = [];
 const makeTransport = (
   self: NodeId,
@@ -53,7 +55,7 @@ const makeTransport = (
     limits,
     credentials: null,
     directories: {
-      info: () => ({}),
+      info: () => directoryInfo,
       refusalOf: ({ from, directory }) => {
         const known = seen.directories.get(from);
         return known === undefined || known === directory ? null : anotherDisk;
@@ -89,24 +91,16 @@ afterEach(async () => {
   for (const transport of open.splice(0)) await transport.close(false);
 });
 
-it("pings measure the round trip, and go only to a peer that has the feature", async () => {
+it("pings measure the round trip, and are not passed to the stack", async () => {
   const answered: NodeId[] = [];
   const observer = {
     onRoundTrip: (peer: NodeId) => void answered.push(peer),
     onDialFailed: () => undefined,
     onSendFailed: () => undefined,
   };
-  const older = makeTransport(1, { features: [] });
-  const newer = makeTransport(2);
-  const addresses = new Map([[0, loopback]]);
-  for (const [at, { transport }] of [older, newer].entries()) {
-    transport.setAddresses(new Map([[0, loopback]]));
-    addresses.set(at + 1, await transport.listen(loopback));
-  }
-  makeTransport(0, { observer }).transport.setAddresses(addresses);
-  await until(() => answered.length >= 2 && older.transport.sessionsOpen === 1);
-  expect(new Set(answered)).toEqual(new Set([2]));
-  expect(newer.seen.messages).toEqual([]);
+  const { one, other } = await pair({ observer });
+  await until(() => new Set(answered).size === 2);
+  expect([one.seen.messages, other.seen.messages]).toEqual([[], []]);
 });
 
 it("a message to a peer that is not connected is reported as a failed send", () => {
@@ -122,8 +116,8 @@ it("a message to a peer that is not connected is reported as a failed send", () 
 
 describe("introductions", () => {
   /** Member 0 knows only member 1, whose log has member 2. */
-  const trio = async (options: MemberOptions, features = featureNames) => {
-    const behind = makeTransport(0, { features });
+  const trio = async (options: MemberOptions) => {
+    const behind = makeTransport(0);
     const other = makeTransport(1);
     const joined = makeTransport(2);
     const one = await other.transport.listen(loopback);
@@ -162,9 +156,10 @@ describe("introductions", () => {
     expect(introductionsIn(introductionsOf(addresses, { [logged]: new Set(ids) }))).toHaveLength(1_024);
   });
 
-  it("a node without the feature gets no introduction", async () => {
-    const { behind, other } = await trio({ [logged]: new Set() }, []);
-    expect([behind.transport.counts.messagesDropped, other.transport.counts.messagesSent]).toEqual([0, 2]);
+  it("nodes without the feature, as those of PBFT, accept each other and send no introductions", async () => {
+    const { one, other, address } = await pair({ features: featureNames.filter((name) => name !== "introductions") });
+    one.transport.setAddresses(new Map([[1, address]]), { [logged]: new Set([1]) });
+    expect([one.transport.counts.messagesSent, other.transport.sessionsOpen]).toEqual([0, 1]);
   });
 });
 
@@ -279,6 +274,18 @@ describe("features", () => {
     expect(caller.transport.featuresOf(1)).toEqual([]);
     expect(caller.transport.everyMemberKnows(feature!)).toBe(false);
   });
+
+  it.each([0, 1])("member %i is refused if it lacks a required feature, and both sides know the step", async (id) => {
+    const older = { features: featureNames.filter((name) => name !== "hash costs") };
+    const caller = makeTransport(0, id === 0 ? older : {}).transport;
+    const called = makeTransport(1, id === 1 ? older : {}).transport;
+    called.setAddresses(new Map([[0, loopback]]));
+    caller.setAddresses(new Map([[1, await called.listen(loopback)]]));
+    await until(() => caller.refusals.has(1) && called.refusals.has(0));
+    const step = new RegExp(`member ${id} runs a release before 0.6.0, .*: stop all replicas, upgrade all of them`);
+    expect(caller.refusals.get(1)).toMatch(step);
+    expect(called.refusals.get(0)).toMatch(step);
+  });
 });
 
 const helloFrom = (from: NodeId, to: NodeId, session: number, over: Partial<Hello> = {}): Uint8Array =>
@@ -290,7 +297,8 @@ const helloFrom = (from: NodeId, to: NodeId, session: number, over: Partial<Hell
     to,
     directory: "disk",
     session,
-    channels: ["a"],
+    channels: channelsAnnouncing(["a"], featureNames),
+    ...directoryInfo,
     ...over,
   });
 
@@ -314,6 +322,8 @@ describe("connections before the handshake", () => {
     ["another cluster", "cluster", helloFrom(0, 1, 0, { cluster: "shop" })],
     ["another protocol", "protocol", helloFrom(0, 1, 0, { protocol: 1 })],
     ["a newer protocol without this one", "protocol", helloFrom(0, 1, 0, { protocol: 4, protocolMin: 3 })],
+    ["a greeting without features", "older release", helloFrom(0, 1, 0, { channels: ["a"], state: null as never })],
+    ["a greeting that describes no directory", "protocol", helloFrom(0, 1, 0, { state: null as never })],
     ["a caller that expects another member", "member", helloFrom(0, 2, 0)],
     ["an unknown member", "member", helloFrom(7, 1, 0)],
     ["a caller with this member's own id", "member", helloFrom(1, 1, 0)],

@@ -5,7 +5,7 @@ import type { Address } from "../address.ts";
 import type { HandshakeError } from "../errors.ts";
 import { timerMs } from "../timers/timer-limit.ts";
 import type { Credentials } from "../tls/credentials.ts";
-import { featureNames, featuresAmong, introductionsFeature, pingsFeature } from "./features.ts";
+import { featureNames, featuresAmong, introductionsFeature } from "./features.ts";
 import type { FrameSplitter } from "./frame-splitter.ts";
 import { Handshake, removedRefusal } from "./handshake.ts";
 import { type Introduction, introductionsOf, logged, type MemberOptions, withIntroduced } from "./introductions.ts";
@@ -28,6 +28,7 @@ const lastingReasons: ReadonlySet<string> = new Set([
   "certificate",
   "directory",
   "older copy",
+  "older release",
   "removed",
 ]);
 
@@ -137,17 +138,20 @@ export class Transport {
     return introductionsOf(this.#addresses, this.#memberOptions);
   }
 
+  get #usesIntroductions(): boolean {
+    const { features = featureNames } = this.#options;
+    return features.includes(introductionsFeature);
+  }
+
   #introduceTo(session: PeerSession): void {
-    if (this.#memberOptions[logged] === undefined || !this.featuresOf(session.peer).includes(introductionsFeature))
-      return;
+    if (this.#memberOptions[logged] === undefined || !this.#usesIntroductions) return;
     session.send(introductionsChannel, null, this.#introductions);
     session.flush();
   }
 
   /** An introduced member can't introduce others, or two removed members could keep each other connected. */
   #onIntroduced(peer: NodeId, members: readonly Introduction[]): void {
-    const { features = featureNames } = this.#options;
-    if (this.#closed || !this.#addresses.has(peer) || !features.includes(introductionsFeature)) return;
+    if (this.#closed || !this.#addresses.has(peer) || !this.#usesIntroductions) return;
     this.#introduced.set(peer, members);
     this.#connectMembers();
   }
@@ -206,8 +210,7 @@ export class Transport {
     clearInterval(this.#heartbeat);
     this.#dialer.close();
     const listening = this.#listener.close();
-    for (const session of graceful ? this.#sessions.values() : [])
-      if (this.featuresOf(session.peer).includes(pingsFeature)) session.announceStop();
+    for (const session of graceful ? this.#sessions.values() : []) session.announceStop();
     await Promise.all(
       [...this.#sessions.values()].map((session) => (graceful ? session.finish(closeMsMax) : session.end())),
     );
@@ -270,8 +273,7 @@ export class Transport {
   #sendHeartbeats(): void {
     const now = performance.now();
     for (const session of [...this.#sessions.values()]) {
-      if (this.#options.observer !== undefined && this.featuresOf(session.peer).includes(pingsFeature))
-        session.ping(now);
+      if (this.#options.observer !== undefined) session.ping(now);
       session.checkLiveness(now);
     }
   }

@@ -29,6 +29,8 @@ const hello: Hello = {
   directory: "ab-cd",
   session: 7,
   channels: ["sessions/raft", "links[]"],
+  boots: [[0, "ef"]],
+  state: { kind: "unrecorded" },
 };
 
 const bodies: readonly { channel: number; keys: readonly number[] | null; body: unknown }[] = [
@@ -162,8 +164,8 @@ describe("frames on the wire", () => {
 
   it("frames keep their byte format, which other versions rely on", () => {
     expect(Buffer.from(greetingOf(hello)).toString("hex")).toBe(
-      "6700000001e8046b696e648568656c6c6f0870726f746f636f6c4107636c75737465728462616e6b0466726f6d4002746f4209646972" +
-        "6563746f72798561622d63640773657373696f6e47086368616e6e656c73c28d73657373696f6e732f72616674876c696e6b735b5d",
+      "8a00000001ea046b696e648568656c6c6f0870726f746f636f6c4107636c75737465728462616e6b0466726f6d4002746f4209646972" +
+        "6563746f72798561622d63640773657373696f6e47086368616e6e656c73c28d73657373696f6e732f72616674876c696e6b735b5d05626f6f7473c1c240826566057374617465e1046b696e648a756e7265636f72646564",
     );
     const target: EncodeTarget = { bytes: new Uint8Array(8), at: 0 };
     putMessage(target, 300, [1, 2 ** 40], "é");

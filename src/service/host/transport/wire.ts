@@ -1,6 +1,6 @@
 import { decodeWithin, type EncodeTarget, encodeInto, type NodeId, PlainDataError } from "../../../model/index.ts";
 import { FrameError, HandshakeError, type RefusalReason } from "../errors.ts";
-import { type DirectoryInfo, isDirectoryInfo, isName } from "./directory-info.ts";
+import { type DirectoryInfo, isName } from "./directory-info.ts";
 import { frameLengthBytes } from "./frame-splitter.ts";
 
 /*
@@ -128,10 +128,7 @@ export const greetingOf = (greeting: Hello | Refusal): Uint8Array => {
   return target.bytes.slice(0, target.at);
 };
 
-/**
- * A refusal for a peer that has accepted the hello and treats the session as open. Older releases drop it as a message
- * for an unknown channel.
- */
+/** A refusal for a peer that has accepted the hello and treats the session as open. */
 export const lateRefusalOf = (refusal: Refusal): Uint8Array => {
   const target: EncodeTarget = { bytes: new Uint8Array(1_024), at: 0 };
   putMessage(target, refusalChannel, null, refusal);
@@ -200,8 +197,7 @@ const isHello = (value: { readonly [field: string]: unknown }): boolean =>
   isCount(value["session"]) &&
   Array.isArray(value["channels"]) &&
   value["channels"].length <= channelsMax &&
-  value["channels"].every(isName) &&
-  isDirectoryInfo(value);
+  value["channels"].every(isName);
 
 const refusalIn = (value: unknown): Refusal | null => {
   if (typeof value !== "object" || value === null) return null;
@@ -210,7 +206,11 @@ const refusalIn = (value: unknown): Refusal | null => {
   return { kind, reason: reason as RefusalReason, message: message.slice(0, 512) };
 };
 
-/** @throws FrameError for bytes that are neither a hello nor a refusal. */
+/**
+ * Decodes the first frame. The handshake checks the directory information of a hello.
+ *
+ * @throws FrameError for bytes that are neither a hello nor a refusal.
+ */
 export const readGreeting = (bytes: Uint8Array, from: number, to: number): Hello | Refusal => {
   const value = decoded(bytes, from, to);
   const refusal = refusalIn(value);

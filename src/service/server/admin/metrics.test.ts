@@ -43,7 +43,6 @@ it("metrics have a help text, a type and a value each, and show how full disk an
   expect(values.size).toBe(text.trim().split("\n").length / 3);
   expect(Object.fromEntries(values)).toMatchObject({
     quorate_frames_total: "5",
-    quorate_sync_ms_max: "2000",
     quorate_sync_max_seconds: "2",
     quorate_is_leader: "1",
     quorate_space_low: "1",

@@ -112,8 +112,7 @@ const ownMetric = ([field, value]: readonly [string, number]): string => {
   const help = helpTexts[field as Field];
   if (field in counterHelp) return metric(`${name}_total`, help, value);
   if (!field.includes("Ms")) return metric(name, help, value);
-  const inSeconds = `${name.replace("_ms", "")}_seconds`;
-  return metric(inSeconds, help, value / 1_000) + metric(name, `Deprecated: use ${inSeconds}.`, value);
+  return metric(`${name.replace("_ms", "")}_seconds`, help, value / 1_000);
 };
 
 /** What the replica has recorded in histograms and in counters with labels. */

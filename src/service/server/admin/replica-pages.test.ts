@@ -44,7 +44,7 @@ it.each([
 
 it("only ?maxima=reset resets the maxima, after it has shown them", async () => {
   const pages = await answersOf({}, "/metrics", "/metrics?maxima=reset", "/metrics");
-  expect(pages.map((page) => /^quorate_sync_ms_max (.*)/m.exec(page)![1])).toEqual(["7", "7", "0"]);
+  expect(pages.map((page) => /^quorate_sync_max_seconds (.*)/m.exec(page)![1])).toEqual(["0.007", "0.007", "0"]);
 });
 
 it("the metrics show damage, space and the certificate, and no leader whose disk is stalled", async () => {

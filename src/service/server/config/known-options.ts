@@ -89,8 +89,6 @@ const replica: KnownOptions<Omit<ServeOptions, "config">> = {
   clientLimits: { ...optional(anObject), options: clientLimits },
   storage: { ...optional(anObject), options: storageOptions },
   founds: optional(aBoolean),
-  pbft: { checkpointEvery: true, peers: true, replica: true },
-  holdsTimers: true,
   start: true,
 };
 

@@ -51,7 +51,7 @@ const wordsOf = (event: TransportEvent | ReplicaEvent): string | null => {
     case "queue overflow":
       return `replica ${event.peer} is too slow: closed its session with ${event.bytes} bytes waiting to be sent`;
     case "message too large":
-      return `a message of ${event.bytes} bytes is too large for replica ${event.peer}: the limit is ${event.bytesMax}. If it needs a snapshot, upgrade it to 0.4.0 or later, or give the state machine a \`slicing\` with small chunks`;
+      return `a message of ${event.bytes} bytes is too large for replica ${event.peer}: the limit is ${event.bytesMax}. If it needs a snapshot, give the state machine a \`slicing\` with small chunks`;
     case "diverged":
       return `ALARM: the state of replica ${event.peer} differs from this one after entry ${event.index}. Either the state machine is not deterministic, or a disk returned wrong data.`;
     default:

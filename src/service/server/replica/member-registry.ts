@@ -28,9 +28,9 @@ interface Known {
   readonly removed: readonly NodeId[];
   /** The member that reported this replica's removal; null if it is a member. */
   readonly removedBy?: NodeId | null;
-  /** Absent until the log records URLs, since older releases would consider a file with this field damaged. */
+  /** Absent until the log records URLs. */
   readonly urls?: readonly KnownUrl[];
-  /** Present only if all other members are learners, since older releases don't know this field either. */
+  /** Present only if all other members are learners. */
   readonly isSoleVoter?: true;
 }
 

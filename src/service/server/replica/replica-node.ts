@@ -6,7 +6,7 @@ import { type HostEvent, NodeHost } from "../../host/index.ts";
 import { withRepair } from "../../host/repair/repair-options.ts";
 import type { TimerSource } from "../../host/timers/timer-source.ts";
 import { withTimerSource } from "../../host/timers/timer-source-option.ts";
-import { featureNames, frontEndFeatures } from "../../host/transport/features.ts";
+import { featureNames } from "../../host/transport/features.ts";
 import { type ClientUrls, isEtcdFeature } from "../../replication/client-urls.ts";
 import type { MemberAddress, ReplicaStatus, Restore } from "../../replication/index.ts";
 import type { ReplicaReport } from "../../wire/client-protocol.ts";
@@ -58,8 +58,6 @@ export class ReplicaNode {
   #newAddresses: ReadonlyMap<NodeId, MemberAddress> | null = null;
   /** The latest URLs from the log, until there is a leader. */
   #newUrls: ClientUrls | null = null;
-  /** The peers whose latest greeting lacked a feature that the front ends need. */
-  readonly #olderPeers = new Set<NodeId>();
   readonly #links: PeerLinks;
   #status: ReplicaStatus | null = null;
   #isSpaceLow = false;
@@ -159,11 +157,6 @@ export class ReplicaNode {
     return this.#members.removedBy;
   }
 
-  /** Whether no member is known to run a release before 0.3.0. */
-  get isUpgraded(): boolean {
-    return ![...membersIn(this.#status!.configuration)].some((member) => this.#olderPeers.has(member));
-  }
-
   /** The client addresses of the members, without this replica's own if that only says where it listens. */
   get endpoints(): ReplicaReport["endpoints"] {
     return [...membersIn(this.#status!.configuration)].flatMap((id) => {
@@ -179,7 +172,7 @@ export class ReplicaNode {
 
   /** @throws what `NodeHost.start` throws. */
   async start(consensus: ConsensusOptions, timers: TimerSource, events: ReplicaNodeEvents): Promise<void> {
-    const { configuration, storage, onMark } = this.#options;
+    const { configuration, service, storage, onMark } = this.#options;
     const { cluster, member, directory, security } = configuration;
     const features = consensus.features ?? featureNames;
     const { series } = this;
@@ -199,6 +192,7 @@ export class ReplicaNode {
         onFailing: () => this.detach(),
         onLocked: (files) => this.#members.saveTo(files),
       }),
+      featureOf: (value) => consensus.featureOf?.(value) ?? service.neededFeature,
       cluster,
       self: member,
       ...this.#members.peers,
@@ -338,8 +332,6 @@ export class ReplicaNode {
       const { peer, features } = event;
       this.#links.onOpened(peer);
       this.#members.onSessionOpened(peer);
-      if (frontEndFeatures.every((name) => features.includes(name))) this.#olderPeers.delete(peer);
-      else this.#olderPeers.add(peer);
       this.requests.learnFeatures(peer, features);
     }
     this.#events.onEvent(event);

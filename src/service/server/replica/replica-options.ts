@@ -3,7 +3,6 @@ import type { HostEvent, NodeHostOptions } from "../../host/index.ts";
 import type { ReplicatedService } from "../../replication/index.ts";
 import type { ReplicaConfiguration } from "../config/replica-configuration.ts";
 import type { ClientLimits } from "../frontends/client-limits.ts";
-import type { PbftBuild } from "./deprecated-options.ts";
 import type { ReplicaEvent } from "./replica-event.ts";
 
 /** A service of any types. */
@@ -11,27 +10,18 @@ import type { ReplicaEvent } from "./replica-event.ts";
 export type AnyService = ReplicatedService<any, any, any, any, any>;
 
 /** What a replica runs: the result of `replicate`, with any types. */
-export type ServedService = Pick<AnyService, "machine" | "options">;
+export type ServedService = Pick<AnyService, "machine" | "options"> & {
+  /** @internal A feature without which a replica would compute another state from the same log. */
+  readonly neededFeature?: string;
+};
 
 /** Options of a replica, in addition to its configuration file. */
 export interface ReplicaServerOptions {
   readonly configuration: ReplicaConfiguration;
   readonly service: ServedService;
   readonly raft?: Omit<RaftOptions<unknown>, "voters" | "learners">;
-  /**
-   * Changes the stack of a PBFT replica.
-   *
-   * @deprecated To test PBFT with a faulty replica, use the simulator.
-   */
-  readonly pbft?: PbftBuild;
   readonly clientLimits?: Partial<ClientLimits>;
   readonly storage?: NodeHostOptions["storage"];
-  /**
-   * While this returns true, timers of modules do not fire.
-   *
-   * @deprecated To pause a replica in a test, use `testCluster` from `quorate/testing`.
-   */
-  readonly holdsTimers?: (() => boolean) | undefined;
   /**
    * Founds a new cluster while voters are missing. Each of those may join once, with a new data directory. Use it on
    * one replica, once, and only if the cluster never stored anything: an unreachable survivor would lose its data.

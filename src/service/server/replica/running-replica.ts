@@ -18,7 +18,6 @@ import { RequestLog } from "../log/request-log.ts";
 import { ClientTrust } from "../pbft/client-trust.ts";
 import { pbftHostOptions } from "../pbft/replica-stack.ts";
 import { RequestHandler } from "../requests/request-handler.ts";
-import { deprecatedOverrides } from "./deprecated-options.ts";
 import { MemberRegistry } from "./member-registry.ts";
 import { memberUrlsOf } from "./member-urls.ts";
 import { memoryLimits, quotaWarning } from "./quota-memory.ts";
@@ -95,7 +94,6 @@ export class RunningReplica {
       handler: this.#handler,
       limits: clientLimits,
       endpoints: () => this.#node.endpoints,
-      isUpgraded: () => this.#node.isUpgraded,
       freeSpace: (waitMsMax) => this.#node.freeSpace(waitMsMax),
       isRemoved: () => this.#node.removedBy !== null,
       status: () => this.#node.status(),
@@ -151,10 +149,7 @@ export class RunningReplica {
 
   async #start(marks: DirectoryMarks): Promise<void> {
     const { configuration, service, onFailure } = this.#options;
-    const { timers = systemTimers, pbftStack } = {
-      ...deprecatedOverrides(this.#options),
-      ...overridesIn(this.#options),
-    };
+    const { timers = systemTimers, pbftStack } = overridesIn(this.#options);
     const { member, members, admin } = configuration;
     this.#observer.onStarting(marks.restore);
     const consensus =

@@ -61,7 +61,7 @@ const verifyLog = async (
   const segments = new Segments(files, folder);
   const { tail, image } = await loadLog(segments);
   if (superblock.content !== null && missesBoots(superblock.content.records, image))
-    verdict.unverified.push("the end of the log: the last start did not record it, as an older release does not");
+    verdict.unverified.push("the end of the log: the last start did not record it");
   const loss = lossAt(folder, tail, { ...superblock, hasStarted: true });
   if (loss?.kind === "certain") throw loss.error;
   if (loss !== null)

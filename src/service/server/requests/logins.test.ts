@@ -15,8 +15,8 @@ const loginsOn = (local: string | null, current?: string): Logins => {
 };
 
 it("accepts a password that a lagging replica does not know yet, and calls none wrong without a leader", async () => {
-  const old = await hashPassword("old", true);
-  const current = await hashPassword("new", true);
+  const old = await hashPassword("old");
+  const current = await hashPassword("new");
   expect(await loginsOn(old, current).check("ann", "new", origin)).toMatchObject({ kind: "accepted" });
   expect(await loginsOn(old).check("ann", "old", origin)).toMatchObject({ kind: "accepted" });
   expect(await loginsOn(old).check("ann", "new", origin)).toEqual({ kind: "unavailable", why: "no leader" });
@@ -24,7 +24,7 @@ it("accepts a password that a lagging replica does not know yet, and calls none 
 
 it("tells passwords apart that differ only in trailing NUL characters", async () => {
   const outcomeOf = async (stored: string, given: string) => {
-    const hash = await hashPassword(stored, true);
+    const hash = await hashPassword(stored);
     return (await loginsOn(hash, hash).check("ann", given, origin)).kind;
   };
   expect(await outcomeOf("right", "right\0\0")).toBe("wrong password");
@@ -33,7 +33,7 @@ it("tells passwords apart that differ only in trailing NUL characters", async ()
 });
 
 it("hashes one password once for many requests, and refuses at once what does not fit into its queue", async () => {
-  const hash = await hashPassword("right", true);
+  const hash = await hashPassword("right");
   const logins = loginsOn(hash, hash);
   const repeated = await Promise.all(Array.from({ length: 200 }, () => logins.check("ann", "right", origin)));
   expect(new Set(repeated.map(({ kind }) => kind))).toEqual(new Set(["accepted"]));

@@ -40,8 +40,8 @@ export class Logins {
   }
 
   /** Null if too many passwords are waiting. */
-  hash(password: string, recordsCost: boolean): Promise<PasswordHash | null> {
-    return this.#inTurn(() => hashPassword(password, recordsCost));
+  hash(password: string): Promise<PasswordHash | null> {
+    return this.#inTurn(() => hashPassword(password));
   }
 
   /**

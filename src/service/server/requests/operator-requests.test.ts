@@ -24,14 +24,16 @@ const operating = (request: OperatorRequest) => {
   return { requests, answers, disk };
 };
 
-it.each<[string, OperatorRequest, number]>([
-  ["is told to a client that accepts it", { ...change, acceptsUnknown: true }, 1],
-  ["is not told to an older client, which asks the next leader", change, 0],
-  ["of a transfer is told to an older client too, which would repeat it", { kind: "transfer", id: 1, to: 1 }, 1],
-])("an unknown outcome %s", (_what, request, count) => {
-  const { requests, answers } = operating(request);
+it("a client that accepts an unknown outcome learns of it", () => {
+  const { requests, answers } = operating({ ...change, acceptsUnknown: true });
   requests.onOperated(1, "outcome unknown", null);
-  expect(answers).toHaveLength(count);
+  expect(answers).toEqual([{ kind: "failed", id: 1, why: "outcome unknown", leader: null }]);
+});
+
+it("a client that doesn't accept an unknown outcome is refused, with the upgrade step", () => {
+  const { requests, answers } = operating(change);
+  requests.onOperated(1, null, 0);
+  expect(answers).toMatchObject([{ kind: "failed", why: "this client is of a release before 0.6.0: upgrade it" }]);
 });
 
 it("an operation whose answer waits for a stalled disk ends once, with an unknown outcome", () => {

@@ -1,4 +1,5 @@
 import type { NodeId } from "../../../model/index.ts";
+import { oldestRelease } from "../../host/transport/upgrade-window.ts";
 import type { OperationRefusal, OperatorAction, Principal } from "../../replication/index.ts";
 import { showsStandstill } from "../../replication/replica/standstill.ts";
 import type { OperatorAnswer, OperatorRequest, ReplicaReport } from "../../wire/client-protocol.ts";
@@ -64,13 +65,9 @@ interface Pending {
 interface PendingOperation extends Pending {
   readonly action: OperatorAction;
   readonly sender: Sender;
-  /**
-   * Whether the client understands that an outcome may be unknown. Clients before release 0.4.0 assume that a failed
-   * request had no effect, so they get no answer instead. They then look for the next leader and retry, which is right
-   * for all requests but transfers.
-   */
-  readonly hearsUnknown: boolean;
 }
+
+const clientTooOld = `this client is of a release before ${oldestRelease}: upgrade it`;
 
 const mayOperate = { kind: "may", act: "operate" } as const;
 
@@ -116,6 +113,9 @@ export class OperatorRequests {
     }
     if (!this.#replica.acceptsOperations)
       return this.#respond(connection, { kind: "failed", id: request.id, why: notOfferedByPbft, leader: null });
+    // Such a client would take an unknown outcome for a request without effect.
+    if (request.acceptsUnknown !== true)
+      return this.#respond(connection, { kind: "failed", id: request.id, why: clientTooOld, leader: null });
     if (principal === undefined) return this.#operate(pending, request, sender);
     void this.#questions.ask(mayOperate, principal, "linearizable").then((result) => {
       if (result?.kind === "access") return this.#operate(pending, request, sender);
@@ -143,23 +143,16 @@ export class OperatorRequests {
     const pending = this.#operations.get(operation);
     if (pending === undefined) return;
     this.#operations.delete(operation);
-    const { connection, id, hearsUnknown, action, sender } = pending;
+    const { connection, id, action, sender } = pending;
     this.#log.onOperated(action, refusal, sender);
-    if (refusal === "outcome unknown" && !hearsUnknown) return;
     this.#respond(connection, refusal === null ? { kind: "done", id } : { kind: "failed", id, why: refusal, leader });
   }
 
   #operate(pending: Pending, request: Exclude<OperatorRequest, { readonly kind: "status" }>, sender: Sender): void {
     const operation = ++this.#lastOperation;
-    const { acceptsUnknown = false, kind } = request;
     const action = actionOf(request);
-    this.#operations.set(operation, {
-      ...pending,
-      action,
-      sender,
-      hearsUnknown: acceptsUnknown || kind === "transfer",
-    });
-    if (acceptsUnknown) this.#watchDisk(operation);
+    this.#operations.set(operation, { ...pending, action, sender });
+    this.#watchDisk(operation);
     this.#replica.requests.operate(operation, action);
   }
 
@@ -175,7 +168,7 @@ export class OperatorRequests {
   #watchDisk(operation: number): void {
     setTimeout(() => {
       if (!this.#operations.has(operation) || !this.#replica.isRunning) return;
-      if ((this.#replica.report().syncPendingMs ?? 0) < stalledMsMax) this.#watchDisk(operation);
+      if (this.#replica.report().syncPendingMs < stalledMsMax) this.#watchDisk(operation);
       else this.onOperated(operation, "outcome unknown", null);
     }, stallCheckMs).unref();
   }

@@ -14,7 +14,7 @@ export interface Operation {
 export type End =
   | { readonly kind: "answer"; readonly answer: unknown }
   | { readonly kind: "machine failed" }
-  /** A query that did not fit into the result. The client sends it again; clients of 0.2.0 report a failure. */
+  /** A query that did not fit into the result. The client sends it again. */
   | { readonly kind: "deferred" };
 
 /** The answers to an operation, in its order. */

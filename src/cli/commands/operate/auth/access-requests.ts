@@ -20,7 +20,7 @@ import type { KeyValueFlags } from "../../store/with-client.ts";
 
 const refusalTexts: { readonly [Why in AccessRefused["why"]]: string } = {
   ...accessRefusalTexts,
-  malformed: `users and roles need release 0.3.0 or later on every replica, and names of at most ${accessLimits.nameLengthMax} characters: see \`quorate status\``,
+  malformed: `the request is malformed: the name of a user or role has at most ${accessLimits.nameLengthMax} characters`,
   "empty user name": "the name of the user is empty",
   "empty role name": "the name of the role is empty",
   "user exists": "the user exists already",

@@ -1,35 +1,28 @@
 import type { Command } from "commander";
-import { enableHashCosts } from "../../../../service/client/kv/hash-costs.ts";
+import { preparePasswords } from "../../../../service/client/kv/prepare-passwords.ts";
 import { type AccessChange, operatorRole } from "../../../../service/store/auth/access-types.ts";
 import { hashPassword } from "../../../../service/wire/passwords.ts";
 import { usage } from "../../../../tools/errors/cli-error.ts";
 import { clientCommand } from "../../../options/cluster-options.ts";
 import type { Finish } from "../../../options/common-options.ts";
 import { readNewPassword } from "../../../options/passwords.ts";
-import { complain } from "../../../terminal/terminal.ts";
 import type { KeyValueFlags } from "../../store/with-client.ts";
 import { change, show } from "./access-requests.ts";
 
 const newPasswordHelp = "It asks for the password, or reads one line from the standard input. Only a hash is sent.";
 
-const weakerHashWarning =
-  "quorate: the password has a weaker hash, because a replica is unreachable or runs a release before 0.4.0. Set it again once all replicas are upgraded and running.";
-
-const setPassword = async (
+const setPassword = (
   flags: KeyValueFlags,
   kind: "add user" | "set password",
   user: string,
   done: string,
 ): Promise<number> => {
-  let recordsCost = false;
   const withPassword = async (connection: object): Promise<AccessChange> => {
     const password = await readNewPassword(user);
-    recordsCost = await enableHashCosts(connection);
-    return { kind, user, password: await hashPassword(password, recordsCost) };
+    await preparePasswords(connection);
+    return { kind, user, password: await hashPassword(password) };
   };
-  const exitCode = await change(flags, withPassword, done);
-  if (!recordsCost) complain(weakerHashWarning);
-  return exitCode;
+  return change(flags, withPassword, done);
 };
 
 export const declareUsers = (users: Command, finish: Finish): void => {

@@ -65,7 +65,7 @@ const obstacleOf = async (connection: Connection, id: number): Promise<CliError 
       `replica ${id} cannot catch up: its disk has no space for what the leader sends. Free or enlarge its volume, and then promote it again`,
     );
   const leader = leaderIn([...reports.values()]);
-  const refused = leader?.unlinked?.find((one) => one.id === id);
+  const refused = leader?.unlinked.find((one) => one.id === id);
   if (refused !== undefined)
     return usage(
       `replica ${id} cannot catch up: it has no connection to the leader, replica ${leader!.member}: ${refused.why}. If its disk is new, remove it and add it with an id that was never used`,

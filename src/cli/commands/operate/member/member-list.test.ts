@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { type Connection, memberLine, membersOf, type Probe } from "./member-list.ts";
 
-/** As with the files of `quorate setup`, a replica knows itself only as `[::]`. Releases before 0.5.0 report no peers. */
+/** As with the files of `quorate setup`, a replica knows itself only as `[::]`. */
 const reportOf = (member: number, hasPeers: boolean) => {
   const hostOf = (id: number): string => (id === member ? "[::]" : `db${id}`);
   const ids = [0, 1, 2, 3];
@@ -12,7 +12,7 @@ const reportOf = (member: number, hasPeers: boolean) => {
     leader: 0,
     configuration: { voters: [0, 1, 2], votersOutgoing: [], learners: [3] },
     endpoints: ids.map((id) => ({ id, client: `${hostOf(id)}:7700` })),
-    ...(hasPeers && { peers: ids.map((id) => ({ id, peer: `${hostOf(id)}:7600` })) }),
+    peers: hasPeers ? ids.map((id) => ({ id, peer: `${hostOf(id)}:7600` })) : [],
   };
 };
 

@@ -11,7 +11,7 @@ export type Connection = ServiceConnection<unknown, unknown, unknown, unknown>;
 export interface Member {
   readonly id: number;
   readonly kind: "voter" | "learner" | "leaving";
-  /** Null if no replica reports it, as with releases before 0.5.0. */
+  /** Null if no replica reports it. */
   readonly peer: string | null;
   readonly client: string | null;
   readonly responds: boolean;
@@ -55,7 +55,7 @@ export const membersOf = async (connection: Connection, probe: Probe): Promise<r
         id,
         kind: voters.includes(id) ? "voter" : learners.includes(id) ? "learner" : "leaving",
         peer: reachable(
-          reports.map(({ peers }) => peers?.find((one) => one.id === id)?.peer),
+          reports.map(({ peers }) => peers.find((one) => one.id === id)?.peer),
           dialed,
         ),
         client: reachable([...clients, dialed && addressText(dialed)], dialed),

@@ -61,8 +61,8 @@ const checkWayIn = ({ accessControl, login }: SnapshotHeader, all: readonly Repl
 const restoreOf = ({ source }: SnapshotHeader, after: number, flags: FloorFlags): Restore =>
   restoreAfter(after, source === "etcd" ? { revision: flags.revision ?? after + 1 } : flags);
 
-const oldCopyText =
-  "release 0.3.0 made this copy without users and roles, so the cluster will serve every client. If etcd has users, copy it again";
+const withoutUsersText =
+  "this copy of etcd lacks its users and roles, so the cluster will serve every client. If etcd has users, copy it again";
 
 /** Warns if the configuration lacks something that the restored state needs: TLS, or a large enough quota. */
 const warningsOf = ({ security }: ReplicaConfiguration, size: StateSize | null): readonly string[] => {
@@ -117,7 +117,7 @@ const restoreAll = async (
     warnOf([
       ...nameWarnings(verified!.header, configurations[0]!),
       ...configurations.flatMap((one, at) => warningsOf(one, directories[at]!.stateSize)),
-      ...(source === "etcd" && accessControl === undefined ? [oldCopyText] : []),
+      ...(source === "etcd" && accessControl === undefined ? [withoutUsersText] : []),
       ...floorWarnings(revision, flags, servesEtcd),
     ]);
     return { verified: verified!, revision };

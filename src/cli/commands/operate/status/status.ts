@@ -98,9 +98,7 @@ const rowOf = (id: NodeId, endpoint: string, report: ReplicaReport | null, start
   hashedAt: report?.hashedAt ?? null,
   // A replica that was started from a user's program reports an empty start command, so use the default.
   start: report?.start || start,
-  // Replicas of older versions do not report this field.
   ...(report?.stateFault == null ? {} : { stateFault: report.stateFault }),
-  // Also null if a replica of release 0.1.0 does not report the field.
   version: report?.version ?? null,
   stateSize: report?.stateSize ?? null,
   spaceLow: report?.spaceLow ?? null,
@@ -138,8 +136,7 @@ const sizeText = (leader: NodeId | null, replicas: readonly Row[]): string | nul
 
 const versionText = (replicas: readonly Row[]): string | null => {
   const idsOf = new Map<string, NodeId[]>();
-  for (const { id, pid, version } of replicas)
-    if (pid !== null) idsOf.set(version ?? "0.1.0", [...(idsOf.get(version ?? "0.1.0") ?? []), id]);
+  for (const { id, version } of replicas) if (version !== null) idsOf.set(version, [...(idsOf.get(version) ?? []), id]);
   const parts = [...idsOf].map(([version, ids]) =>
     idsOf.size === 1 ? version : `${version} (${listed("replica", ids)})`,
   );

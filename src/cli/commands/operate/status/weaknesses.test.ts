@@ -5,7 +5,14 @@ import { weaknessesOf } from "./weaknesses.ts";
 
 /** Replica 0 leads. It had committed entry 100 when the command began, and has committed many more since. */
 const weaknessesWith = (changes: Record<number, object>, voters = [0, 1, 2]) => {
-  const healthy = { leader: 0, term: 3, commit: 90_000, applied: 100, configuration: configurationOf(voters) };
+  const healthy = {
+    leader: 0,
+    term: 3,
+    commit: 90_000,
+    applied: 100,
+    unreached: [],
+    configuration: configurationOf(voters),
+  };
   const answers = [0, 1, 2].map((member) => ({ member, ...healthy, ...changes[member] }) as ReplicaReport);
   const reports = new Map(answers.map((report) => [report.member, report]));
   return weaknessesOf({ reports, answers, leading: answers[0]!, targetIndex: 100, failures: new Map() });
@@ -20,7 +27,7 @@ it.each([
   [{ 2: { catchesUp: true } }, ["Replica 2 is catching up."]],
   [{ 0: { syncPendingMs: 2_000 } }, ["Replica 0 has waited for its disk for 2.0 s."]],
   [{ 1: unreached(2, "CAUSE"), 2: unreached(1, "see its log") }, ["Replica 1 cannot reach replica 2: CAUSE."]],
-  // Replica 1 runs an older release, which doesn't report its connections.
+  // Replica 1 has not noticed yet that the connection has ended.
   [{ 2: unreached(1, "see its log") }, ["Replica 2 cannot reach replica 1: see its log."]],
 ])("the weaknesses of a cluster with %j are %j", (changes, expected) => {
   expect(weaknessesWith(changes)).toEqual(expected);

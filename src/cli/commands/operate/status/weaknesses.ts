@@ -25,7 +25,7 @@ export const diskMsMax = 1_000;
 
 /** Why a replica that answers could not stand in for another one; null if it could. */
 const faultOfFollower = (report: ReplicaReport, { leading, targetIndex }: Look): string | null => {
-  const { syncPendingMs = 0, leader, term, applied, catchesUp } = report;
+  const { syncPendingMs, leader, term, applied, catchesUp } = report;
   if (syncPendingMs > diskMsMax) return `has waited for its disk for ${durationText(syncPendingMs)}`;
   if (leading === null) return null;
   if (leader !== leading.member || term !== leading.term) return "does not follow the leader";
@@ -35,11 +35,11 @@ const faultOfFollower = (report: ReplicaReport, { leading, targetIndex }: Look):
 
 /** Two followers need their connection as soon as the leader stops. The one with the lower id knows why it fails. */
 const missingLinks = ({ reports, answers }: Look): readonly string[] =>
-  answers.flatMap(({ member, unreached = [] }) =>
+  answers.flatMap(({ member, unreached }) =>
     unreached
       .filter(({ id }) => {
         const other = reports.get(id);
-        return other != null && (member < id || other.unreached?.some((one) => one.id === member) !== true);
+        return other != null && (member < id || !other.unreached.some((one) => one.id === member));
       })
       .map(({ id, why }) => `Replica ${member} cannot reach replica ${id}: ${why}.`),
   );

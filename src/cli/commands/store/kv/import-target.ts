@@ -1,8 +1,8 @@
 import type { BackupHeader } from "../../../../service/client/backup/backup-format.ts";
 import { checkedCalls } from "../../../../service/client/connection/checked-calls.ts";
-import { type KeyValueClient, OperatorError } from "../../../../service/client/index.ts";
+import type { KeyValueClient } from "../../../../service/client/index.ts";
 import { usage } from "../../../../tools/errors/cli-error.ts";
-import { clockFloorMin, type FloorFlags, restoreAfter } from "../../../options/restore-floor.ts";
+import { type FloorFlags, restoreAfter } from "../../../options/restore-floor.ts";
 import { complain } from "../../../terminal/terminal.ts";
 
 /** The store into which a backup is imported. */
@@ -27,9 +27,7 @@ export const inspectTarget = async (client: KeyValueClient, cluster: string): Pr
     revision,
     keys,
     origin: reports.find((report) => report?.origin !== undefined)?.origin,
-    // Replicas of release 0.3.0 don't report that they were restored. Their revision reveals it, because a restore sets
-    // the revision from the clock, far above any ordinary revision.
-    isRestored: reports.some((report) => report?.isRestored) || revision >= clockFloorMin,
+    isRestored: reports.some((report) => report?.isRestored),
     servesEtcd: reports.some((report) => report?.servesEtcd),
   };
 };
@@ -77,19 +75,15 @@ export const raiseRevisions = async (
   flags: TargetFlags,
 ): Promise<number | null> => {
   const { lead } = checkedCalls.get(client.connection)!;
-  let why = "this cluster uses PBFT";
   if (lead !== null) {
     const restore = restoreAfter(known, flags);
-    try {
-      await lead({ kind: "restore", restore });
-      return restore.floor;
-    } catch (error) {
-      if (!(error instanceof OperatorError && error.why === "unsupported")) throw error;
-      why = "a replica runs a release before 0.3.0";
-    }
+    await lead({ kind: "restore", restore });
+    return restore.floor;
   }
   if (flags.restore === true || flags.revision !== undefined)
-    throw usage(`revisions cannot be raised, because ${why}. To write only the keys, use --no-restore`);
-  complain(`quorate: revisions are not raised, because ${why}. Restart all clients of the old cluster.`);
+    throw usage("revisions cannot be raised, because this cluster uses PBFT. To write only the keys, use --no-restore");
+  complain(
+    "quorate: revisions are not raised, because this cluster uses PBFT. Restart all clients of the old cluster.",
+  );
   return null;
 };

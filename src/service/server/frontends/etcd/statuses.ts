@@ -53,10 +53,6 @@ export const timedOut: Status = etcdStatus("unavailable", "request timed out");
 export const tooManyRequests: Status = etcdStatus("resourceExhausted", "too many requests");
 export const requestTooLarge: Status = etcdStatus("invalidArgument", "request is too large");
 export const tooDeep: Status = ownStatus("invalidArgument", `transactions may be nested at most ${depthMax} deep`);
-export const notUpgraded: Status = ownStatus(
-  "failedPrecondition",
-  "the etcd API needs release 0.3.0 or later on every member: finish the upgrade",
-);
 
 /**
  * The status of a write that may still take effect. The text is etcd's, but the code is `Unknown`, because some clients
@@ -94,7 +90,8 @@ const statusByRefusal: Readonly<Record<EtcdRefusal | ManagementRefusal, Status>>
   "lease exists": etcdStatus("failedPrecondition", "lease already exists"),
   "ttl too large": etcdStatus("outOfRange", "too large lease TTL"),
   "too deep": tooDeep,
-  "not upgraded": notUpgraded,
+  // The first epoch of a leader ends this refusal.
+  "not upgraded": noLeader,
   "permission denied": permissionDenied,
   "certificate revoked": permissionDenied,
   "no user": emptyUser,

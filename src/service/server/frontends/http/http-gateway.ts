@@ -108,8 +108,6 @@ export interface HttpGatewayOptions {
   readonly limits: Partial<ClientLimits> | undefined;
   /** The current members with their client addresses, this replica included. */
   readonly members: () => readonly ClusterMember[];
-  /** False while a member is known to run an older release. */
-  readonly isUpgraded: () => boolean;
   readonly onRefused: (error: Error) => void;
 }
 
@@ -285,7 +283,7 @@ export class HttpGateway {
   ): Promise<Reply> {
     if (asked.method === "GET") {
       const read = asked.flags.has("prefix")
-        ? this.#withClient(caller, "lists", (client) => listKeys(client, asked, this.#options.isUpgraded))
+        ? this.#withClient(caller, "lists", (client) => listKeys(client, asked))
         : this.#withClient(caller, "keys", (client) => getKey(client, asked));
       return conditionalRead(request.headers, await read);
     }

@@ -40,12 +40,11 @@ const cursorMark = ".b64.";
 
 /**
  * The cursor that continues a list after a key. A cursor has no percent sign, so it means the same whether or not a
- * client encodes it. Replicas of 0.2.0 would mistake the base64url form for a key, so that form is used only if
- * `isUpgraded` says that no such replica remains.
+ * client encodes it.
  */
-export const cursorOf = (key: Uint8Array, isUpgraded: boolean): string => {
+export const cursorOf = (key: Uint8Array): string => {
   const encoded = percentEncoded(key);
-  return isUpgraded && encoded.includes("%") ? cursorMark + Buffer.from(key).toString("base64url") : encoded;
+  return encoded.includes("%") ? cursorMark + Buffer.from(key).toString("base64url") : encoded;
 };
 
 const keyOfCursor = (cursor: string): Buffer =>

@@ -25,11 +25,7 @@ export const getKey = async (client: KeyValueClient, request: KeyRequest): Promi
 };
 
 /** `GET /kv/PREFIX?prefix`. The range is read in parts, since a thousand values may not fit into a replica's memory. */
-export const listKeys = async (
-  client: KeyValueClient,
-  asked: KeyRequest,
-  isUpgraded: () => boolean,
-): Promise<Reply> => {
+export const listKeys = async (client: KeyValueClient, asked: KeyRequest): Promise<Reply> => {
   const keys = prefixKeys(bytesOf(asked.key));
   const after = asked.after === null ? "" : bytesOf(asked.after);
   // Read from the key `after` itself and then skip it, because its successor may exceed the maximum length of a key.
@@ -38,7 +34,7 @@ export const listKeys = async (
   let bytes = 0;
   let revision = 0;
   const page = (hasMore: boolean): Reply => {
-    const next = hasMore ? cursorOf(entries.at(-1)!.key, isUpgraded()) : null;
+    const next = hasMore ? cursorOf(entries.at(-1)!.key) : null;
     return { status: 200, body: { revision, entries: entries.map(entryJson), next } };
   };
   try {

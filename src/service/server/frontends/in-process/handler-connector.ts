@@ -1,7 +1,6 @@
 import type { Connector, LinkEvents, ReplicaLink } from "../../../client/connection/replica-link.ts";
 import { socketConnector } from "../../../client/connection/socket-connector.ts";
 import { descriptorShortage } from "../../../host/descriptors.ts";
-import { usersFeature } from "../../../host/transport/features.ts";
 import type { LoginRequest } from "../../../wire/login-protocol.ts";
 import type { ReplicaConfiguration } from "../../config/replica-configuration.ts";
 import { type Caller, principalOf } from "../../requests/caller.ts";
@@ -27,8 +26,7 @@ const relayedLink = (handler: FrontEndHandler, caller: Caller, link: ReplicaLink
  * Connectors for the clients that a front end runs on behalf of its callers. Every request of such a client first
  * reaches this replica's handler in-process, together with the caller's identity. The client follows the leader and
  * fails over like any other client, so the handler relays the requests that are meant for other replicas. Forwarding
- * between replicas cannot replace this relay: forwarding stalls when this replica's disk does, and a leader of release
- * 0.1.0 does not support it.
+ * between replicas cannot replace this relay: forwarding stalls when this replica's disk does.
  */
 export const handlerConnectors = (
   handler: FrontEndHandler,
@@ -48,7 +46,7 @@ export const handlerConnectors = (
     const connect = await network;
     const onOpen: LinkEvents["onOpen"] = (features) => {
       // Without TLS, the other replica can't tell that this client is a member, and so treats the caller as anonymous.
-      if (security.kind === "tls" && features.includes(usersFeature))
+      if (security.kind === "tls")
         link.send({ kind: "act for", principal: principalOf(caller) } satisfies LoginRequest);
       events.onOpen(features);
     };

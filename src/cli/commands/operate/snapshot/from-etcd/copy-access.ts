@@ -73,7 +73,7 @@ const usersIn = async (source: EtcdSource, login: Login): Promise<ReadonlyMap<st
   for (const name of (await source.call("UserList", {})).users) {
     checkName("user", name);
     const { roles } = await source.call("UserGet", { name });
-    const password = name === login?.name ? await hashPassword(login.password, true) : null;
+    const password = name === login?.name ? await hashPassword(login.password) : null;
     users.set(name, { password, roles: roles.toSorted() });
   }
   return users;

@@ -19,7 +19,7 @@ import { handlerConnectors } from "../../in-process/handler-connector.ts";
 import { leaderHandler } from "../../in-process/leader-handler.ts";
 import { Call } from "../call.ts";
 import type { Output } from "../service.ts";
-import { canceled, notUpgraded, sourceChanged, stopped, timedOut, tooManyRequests } from "../statuses.ts";
+import { canceled, sourceChanged, stopped, timedOut, tooManyRequests } from "../statuses.ts";
 import { kindOf } from "./command-kind.ts";
 import { FeedRoom } from "./feed-room.ts";
 import { LocalReads, requestMsMax } from "./local-reads.ts";
@@ -31,8 +31,6 @@ export interface BackendOptions {
   readonly admission: Admission;
   /** The current members with their client addresses, this replica included. */
   readonly members: () => readonly ClusterMember[];
-  /** False while a member is known to run an older release. */
-  readonly isUpgraded: () => boolean;
   /** Whether this replica knows that it was removed from the cluster. */
   readonly isRemoved: () => boolean;
   readonly status: () => ReplicaStatus;
@@ -281,11 +279,9 @@ export class Backend {
     const patientUntilMs = performance.now() + standingMsMax;
     for (;;) {
       const { source, standsStill, status } = this.replica;
-      // Once the log has an epoch entry, every member runs release 0.3.0 or later.
       this.#hasEpoch ||= status.origin !== undefined;
       if (this.#hasEpoch && source !== this.#self) return;
       if (this.#hasEpoch && !standsStill) break;
-      if (!this.#hasEpoch && !this.options.isUpgraded()) throw notUpgraded;
       if (this.#isClosed) throw stopped;
       if (performance.now() > untilMs) throw timedOut;
       if (source !== this.#self) this.#hasEpoch = (await this.#reportOf(source)).origin !== undefined;

@@ -28,7 +28,7 @@ it.each([
   // In a standstill, serializable probes read through `query`, so they need no store here.
   const probes = new Probes({
     replica: { hasLeader, standsStill: true, status: { ...status, configuration: { learners } } },
-    options: { configuration: { member: 4 }, isRemoved: () => isRemoved, isUpgraded: () => true },
+    options: { configuration: { member: 4 }, isRemoved: () => isRemoved },
     hasCaughtUp: true,
     query: async () => null,
   } as never);

@@ -1,5 +1,5 @@
-import { enableHashCosts } from "../../../../client/kv/hash-costs.ts";
 import { arrayOf, bytesOf } from "../../../../client/kv/latin1-bytes.ts";
+import { preparePasswords } from "../../../../client/kv/prepare-passwords.ts";
 import type { AccessChange, PasswordHash } from "../../../../store/auth/access-types.ts";
 import { askAccess, changeAccess, requireRight } from "../backend/access.ts";
 import type { Backend } from "../backend/backend.ts";
@@ -37,8 +37,8 @@ const hashOf = async (
   await requireRight(backend, "manage", call.caller);
   if (hashedPassword !== "") throw foreignHash;
   if (options?.no_password === true) throw needlessPassword;
-  const recordsCost = await operate(backend, call, enableHashCosts);
-  const hash = await backend.options.handler.logins.hash(password, recordsCost);
+  await operate(backend, call, preparePasswords);
+  const hash = await backend.options.handler.logins.hash(password);
   if (hash === null) throw tooManyRequests;
   return hash;
 };

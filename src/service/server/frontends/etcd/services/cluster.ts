@@ -1,8 +1,6 @@
 import type Long from "long";
 import type { NodeId } from "../../../../../model/index.ts";
-import { leaderIn } from "../../../../client/index.ts";
-import { type Configuration, configurationOf, hasQuorum } from "../../../../consensus/raft/configuration.ts";
-import type { ReplicaReport } from "../../../../wire/client-protocol.ts";
+import type { Configuration } from "../../../../consensus/raft/configuration.ts";
 import { addressOf, addressText } from "../../../../wire/configuration-fields.ts";
 import { membersIn } from "../../../replica/member-registry.ts";
 import type { Backend } from "../backend/backend.ts";
@@ -10,7 +8,7 @@ import type { Call } from "../call.ts";
 import type { Encodable } from "../schema/message-types.ts";
 import type { Method, Service } from "../service.ts";
 import { etcdStatus, ownStatus, statusOf } from "../statuses.ts";
-import { currentMembers, memberWithId, operate, tooFewStarted } from "./operator-calls.ts";
+import { currentMembers, memberWithId, operate } from "./operator-calls.ts";
 
 const notFound = etcdStatus("notFound", "member not found");
 const notLearner = etcdStatus("failedPrecondition", "can only promote a learner member");
@@ -55,23 +53,11 @@ const find = async (backend: Backend, ID: Long, call: Call) => {
   return { id, configuration };
 };
 
-/** A leader before 0.5.0, whose report has no `peers`, accepts a removal that leaves no running majority. */
-const checkForOldLeader = (
-  reports: ReadonlyMap<NodeId, ReplicaReport | null>,
-  voters: readonly NodeId[],
-  removed: NodeId,
-): void => {
-  if (leaderIn([...reports.values()])?.peers !== undefined) return;
-  const remaining = configurationOf(voters.filter((voter) => voter !== removed));
-  if (!hasQuorum(remaining, (voter) => Boolean(reports.get(voter)))) throw tooFewStarted;
-};
-
 const remove =
   (backend: Backend): Method<"MemberRemove"> =>
   async ({ ID }, call) => {
     const { id, configuration } = await find(backend, ID, call);
     await operate(backend, call, async (client) => {
-      checkForOldLeader(await client.status(), configuration.voters, id);
       await client.changeMembers({ removed: [id] });
       await client.setAddress(id, null).catch((error: unknown) => {
         const remedy = `finish with \`quorate member remove ${id}\``;

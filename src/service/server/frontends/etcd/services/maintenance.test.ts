@@ -1,5 +1,4 @@
 import { expect, it } from "vitest";
-import { notUpgraded } from "../statuses.ts";
 import { maintenanceService } from "./maintenance.ts";
 
 const status = { leader: 2, term: 3, applied: 5, commit: 6, divergedAt: null, stateSize: { bytes: 70, bytesMax: 800 } };
@@ -10,12 +9,11 @@ it.each([
   [{ configuration: { learners: [4] } }, { isLearner: true }],
   [{ leader: null }, { leader: 0, errors: ["etcdserver: no leader"] }],
   [{ spaceLow: true, divergedAt: 1 }, { errors: ["memberID:104 alarm:NOSPACE", "memberID:104 alarm:CORRUPT"] }],
-  [{ isUpgraded: false }, { errors: [notUpgraded.message] }],
 ])("Status describes a replica with %j", async (changes, expected) => {
-  const { isUpgraded, ...own } = { ...status, configuration: { learners: [2] }, isUpgraded: true, ...changes };
+  const own = { ...status, configuration: { learners: [2] }, ...changes };
   const service = maintenanceService({
     replica: { header: Number, currentRevision: () => 9, memberIdOf: (id: number) => 100 + id, onLeaderless() {} },
-    options: { status: () => own, configuration: { member: 4 }, isUpgraded: () => isUpgraded },
+    options: { status: () => own, configuration: { member: 4 } },
     readyFor: async () => undefined,
   } as never);
   const response = await service.Status!({}, { onEnd() {} } as never, null as never);

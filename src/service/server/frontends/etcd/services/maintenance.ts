@@ -5,7 +5,7 @@ import type { Call } from "../call.ts";
 import { countOf } from "../schema/integers.ts";
 import type { Encodable } from "../schema/message-types.ts";
 import type { Service } from "../service.ts";
-import { accepted, etcdStatus, noLeader, notUpgraded, ownStatus, sourceChanged } from "../statuses.ts";
+import { accepted, etcdStatus, noLeader, ownStatus, sourceChanged } from "../statuses.ts";
 import { etcdVersion } from "../version.ts";
 import { alarm, alarmsOf } from "./alarms.ts";
 import { currentMembers, memberWithId, operate } from "./operator-calls.ts";
@@ -44,7 +44,6 @@ const statusResponseOf = ({ replica, options }: Backend): Encodable<"StatusRespo
     isLearner: configuration.learners.includes(member),
     errors: [
       ...(leader === null ? [noLeader.message] : []),
-      ...(options.isUpgraded() ? [] : [notUpgraded.message]),
       ...alarmsOf(status).map((name) => `memberID:${replica.memberIdOf(member)} alarm:${name}`),
     ],
     downgradeInfo: {},
@@ -78,7 +77,7 @@ const hashOf = async (backend: Backend, revision: number, call: Call): Promise<E
 
 export const maintenanceService = (backend: Backend): Service => ({
   async Status(_request, call) {
-    if (backend.options.isUpgraded()) await caughtUpOrLeaderless(backend, call);
+    await caughtUpOrLeaderless(backend, call);
     return statusResponseOf(backend);
   },
   Alarm: alarm(backend),
@@ -107,7 +106,7 @@ export const maintenanceService = (backend: Backend): Service => ({
     const untilMs = performance.now() + defragmentMsMax;
     // First catch up, since this replica may not have applied the last compaction yet. Without a leader, it frees what
     // it can.
-    if (backend.options.isUpgraded() && backend.replica.hasLeader)
+    if (backend.replica.hasLeader)
       await Promise.race([backend.query(probe, "linearizable", call).catch(() => null), sleep(defragmentMsMax / 3)]);
     await backend.options.freeSpace(untilMs - performance.now());
     return { header: backend.replica.header(backend.replica.currentRevision()) };

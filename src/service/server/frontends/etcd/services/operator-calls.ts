@@ -8,7 +8,7 @@ import { type Backend, probe, type StoreConnection } from "../backend/backend.ts
 import type { Call } from "../call.ts";
 import { etcdStatus, noLeader, outcomeUnknown, ownStatus, type Status, statusOfRefusal } from "../statuses.ts";
 
-export const tooFewStarted: Status = etcdStatus(
+const tooFewStarted: Status = etcdStatus(
   "failedPrecondition",
   "re-configuration failed due to not enough started members",
 );

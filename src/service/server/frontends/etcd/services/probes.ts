@@ -1,7 +1,7 @@
 import type { Consistency } from "../../../../replication/index.ts";
 import { anonymous, type Backend, probe } from "../backend/backend.ts";
 import { LocalReads } from "../backend/local-reads.ts";
-import { canceled, noLeader, notUpgraded, removed, type Status, sourceChanged, statusOf } from "../statuses.ts";
+import { canceled, noLeader, removed, type Status, sourceChanged, statusOf } from "../statuses.ts";
 import { alarmsOf } from "./alarms.ts";
 
 /** Resolves to the reason of a failure, or to null. */
@@ -70,7 +70,6 @@ export class Probes {
     const { replica, options } = this.#backend;
     if (options.isRemoved()) return removed.message;
     if (consistency === "linearizable" && !replica.hasLeader) return noLeader.message;
-    if (consistency === "linearizable" && !options.isUpgraded()) return notUpgraded.message;
     // In a standstill, a liveness probe reads through the leader. A restart would not end the standstill.
     if (replica.standsStill) return consistency === "linearizable" ? sourceChanged.message : this.#readAsClient();
     if (!this.#reading.has(consistency)) this.#reading.set(consistency, this.#readOnce(consistency));
