@@ -23,9 +23,13 @@ export const releases = {
     refuses: tests(stored, "the superblock reveals", "the seal of a killed replica"),
   },
   "releases: rolling upgrades": {
-    sources: ["src/service/host/transport/features", "src/service/replication/entry"],
+    sources: [
+      "src/service/host/transport/features",
+      "src/service/host/transport/upgrade-window",
+      "src/service/replication/entry",
+    ],
     works: tests(upgrades, "a rolling upgrade, with a rollback", "a custom state machine keeps its state"),
-    refuses: "test/released/downgrade.slow.test.ts",
+    refuses: ["test/released/downgrade.slow.test.ts", "test/e2e/service/older-replicas.test.ts"],
   },
   "releases: names and JSON": {
     sources: ["src/entries/"],

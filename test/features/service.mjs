@@ -290,6 +290,7 @@ export const service = {
       ...tests("test/e2e/access/table.slow.test.ts", "has a row for each method", "a sample of the table"),
       `${etcdTranscripts}: etcd's auth`,
       "src/service/store/auth/permits.test.ts",
+      "test/e2e/access/new-passwords.test.ts",
       "src/service/store/auth/store-access.test.ts",
       "src/service/server/frontends/etcd/tokens.test.ts",
       "src/service/server/requests/logins.test.ts",

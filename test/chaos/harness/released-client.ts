@@ -13,7 +13,7 @@ export const openReleased: typeof KeyValueClient.open = async (options) => {
   try {
     execFileSync("tar", ["-xzf", build, "-C", folder]);
     symlinkSync(fileURLToPath(new URL("../../node_modules", import.meta.url)), join(folder, "node_modules"));
-    const released = (await import(pathToFileURL(join(folder, "dist", "client.js")).href)) as {
+    const released = (await import(pathToFileURL(join(folder, "dist", "entries", "client.js")).href)) as {
       readonly KeyValueClient: typeof KeyValueClient;
     };
     return await released.KeyValueClient.open(options);

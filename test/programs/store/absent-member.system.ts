@@ -1,7 +1,7 @@
 // A replica misses the entry that adds a member, and that member leads when it returns.
 import { setTimeout as sleep } from "node:timers/promises";
 import { type System, system } from "quorate/programs";
-import { connect } from "./built-package.ts";
+import { builds } from "./builds.ts";
 import { checkReplicas } from "./exercise-store.ts";
 import { clusterFile, founders, hostOf, ports, spare } from "./layout.ts";
 import { Replicas } from "./replicas.ts";
@@ -14,7 +14,7 @@ export const absentMember: System = system({
   async test(sim) {
     const replicas = new Replicas(sim, "current", { segmentBytes: 1 << 20, snapshotEvery: 2_000 });
     for (const id of founders) await replicas.start(id);
-    const kv = await connect({ cluster: clusterFile });
+    const kv = await builds.current.connect({ cluster: clusterFile });
     await sim.call("put", () => kv.put("first", "write"));
     await replicas.stop(2);
     await replicas.start(spare);

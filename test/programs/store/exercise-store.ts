@@ -3,7 +3,7 @@ import assert from "node:assert";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { KeyValueClient } from "../../../src/entries/client.ts";
 import type { Simulator } from "../../../src/entries/programs.ts";
-import { connect } from "./built-package.ts";
+import { type BuildName, builds } from "./builds.ts";
 import { Coordination } from "./coordination.ts";
 import { grpcAccess } from "./grpc-access.ts";
 import { gatewayAccess, httpAccess, readAdminPage } from "./http-clients.ts";
@@ -102,16 +102,16 @@ const checkRecovery = async ({ replicas, registers, coordination }: Run, kv: Key
 };
 
 /** After `busyMs`, only the reader goes on for as long again, so that disks stay full after the other faults. */
-export const exerciseStore = async (sim: Simulator, busyMs: number): Promise<void> => {
-  const replicas = new Replicas(sim, {
+export const exerciseStore = async (sim: Simulator, build: BuildName, busyMs: number): Promise<void> => {
+  const replicas = new Replicas(sim, build, {
     segmentBytes: drawOf(sim, [1 << 20, 1 << 18, 1 << 16, 1 << 14]),
     snapshotEvery: drawOf(sim, [2_000, 200, 20]),
   });
   const registers = new Registers(sim, { keys: drawOf(sim, [3, 30, 300]), valueBytes: drawOf(sim, [10, 300, 5_000]) });
   const run = { sim, replicas, registers, coordination: new Coordination() };
   for (const id of founders) await replicas.start(id).then(() => sleep(below(100)));
-  const open = () => connect({ cluster: clusterFile, timeoutMs: 8_000 });
-  const [first, second, ofOperator] = [await open(), await open(), await open()];
+  const connect = () => builds[build].connect({ cluster: clusterFile, timeoutMs: 8_000 });
+  const [first, second, ofOperator] = [await connect(), await connect(), await connect()];
   // The faults begin with the first `sim.call`, and the promises about disks hold for a cluster that has been founded.
   await first.put("first", "write");
   const operator = new Operator(sim, ofOperator, replicas);
@@ -119,7 +119,7 @@ export const exerciseStore = async (sim: Simulator, busyMs: number): Promise<voi
   const pace = { forMs: busyMs, pauseMsMax: drawOf(sim, [3_000, 1_000, 300]) };
   await Promise.all([
     ...[first, second].map((kv) => keepBusy(clientSteps(run, kv), pace)),
-    keepBusy(grpcSteps(run, operator), { forMs: busyMs, pauseMsMax: busyMs / 8 }),
+    builds[build].hasGrpc && keepBusy(grpcSteps(run, operator), { forMs: busyMs, pauseMsMax: busyMs / 8 }),
     keepBusy(operatorSteps(sim, ofOperator, operator), { forMs: busyMs, pauseMsMax: 5_000 }),
     keepReading(sim, registers, first, operator, 2 * busyMs),
   ]);

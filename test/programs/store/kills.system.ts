@@ -1,6 +1,6 @@
 // One replica of three is down, and the other two are killed while they write.
 import { type System, system } from "quorate/programs";
-import { connect } from "./built-package.ts";
+import { builds } from "./builds.ts";
 import { clusterFile, founders, hostOf } from "./layout.ts";
 import { Replicas } from "./replicas.ts";
 import { below, drawOf, eventually, keepBusy } from "./steps.ts";
@@ -14,7 +14,7 @@ const majorityUnder = (faults: System["faults"]): System =>
       const segmentBytes = drawOf(sim, [1 << 20, 1 << 14]);
       const replicas = new Replicas(sim, "current", { segmentBytes, snapshotEvery: 2_000, tears: true });
       for (const id of founders) await replicas.start(id);
-      const kv = await connect({ cluster: clusterFile, timeoutMs: 2_000 });
+      const kv = await builds.current.connect({ cluster: clusterFile, timeoutMs: 2_000 });
       await eventually("the first write fails", () => kv.put("first", "write"));
       await replicas.stop(drawOf(sim, founders));
       const put = () => sim.call("put", () => kv.put("key", "x".repeat(below(3_000))));

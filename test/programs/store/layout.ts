@@ -1,6 +1,7 @@
 // The names and addresses that the hosts of the system agree on.
 import type { ClusterFile } from "../../../src/entries/client.ts";
 import type { ReplicaConfiguration } from "../../../src/entries/node.ts";
+import type { BuildName } from "./builds.ts";
 
 export const founders: readonly number[] = [0, 1, 2];
 /** The replica that replaces a founder. */
@@ -24,6 +25,7 @@ export interface ReplicaSizes {
 
 /** What a replica gets as JSON, in the variable `REPLICA`. */
 export interface ReplicaSettings extends ReplicaSizes {
+  readonly build: BuildName;
   readonly id: number;
 }
 

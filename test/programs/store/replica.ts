@@ -1,7 +1,7 @@
 // The program of a replica. It ends as `quorate serve` does, which has no setting for the size of segments.
 import { failureOf } from "../../../src/tools/errors/cli-error.ts";
 import { exitUnavailable } from "../../../src/tools/errors/exit-code.ts";
-import { serveStore } from "./built-package.ts";
+import { builds } from "./builds.ts";
 import { configurationOf, type ReplicaSettings, startedLine } from "./layout.ts";
 import { tearingFiles } from "./tearing-files.ts";
 
@@ -15,7 +15,8 @@ const fail = (error: unknown): never => {
 
 const files = settings.tears === true && { files: tearingFiles((await import("quorate/node")).nodeFiles) };
 const storage = { segmentBytes: settings.segmentBytes, ...files };
-const server = await serveStore({ config: configurationOf(settings), storage, onFailure: fail }).catch(fail);
+const build = builds[settings.build];
+const server = await build.serve({ configuration: configurationOf(settings), storage, onFailure: fail }).catch(fail);
 // This exit code makes the simulator start the replica again, unless the test has stopped it.
-process.on("SIGTERM", () => server.close().then(() => process.exit(exitUnavailable), fail));
+if (build.hasGrpc) process.on("SIGTERM", () => server.close().then(() => process.exit(exitUnavailable), fail));
 console.log(startedLine);

@@ -4,6 +4,7 @@ import { readdirSync, rmSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Simulator } from "../../../src/entries/programs.ts";
 import { exitFault, exitUnavailable } from "../../../src/tools/errors/exit-code.ts";
+import { type BuildName, builds } from "./builds.ts";
 import { dataFolder, hostOf, type ReplicaSettings, type ReplicaSizes, startedLine } from "./layout.ts";
 import { SyncedLog } from "./synced-log.ts";
 
@@ -17,15 +18,17 @@ export class Replicas {
   /** The replicas that should be running. */
   readonly running: Set<number> = new Set();
   readonly #sim: Simulator;
+  readonly #build: BuildName;
   readonly #sizes: ReplicaSizes;
 
-  constructor(sim: Simulator, sizes: ReplicaSizes) {
+  constructor(sim: Simulator, build: BuildName, sizes: ReplicaSizes) {
     this.#sim = sim;
+    this.#build = build;
     this.#sizes = sizes;
   }
 
   async start(id: number): Promise<void> {
-    const settings: ReplicaSettings = { ...this.#sizes, id };
+    const settings: ReplicaSettings = { ...this.#sizes, build: this.#build, id };
     await this.#sim.start(hostOf(id), { env: { REPLICA: JSON.stringify(settings) } });
     this.running.add(id);
     void this.#supervise(id);
@@ -78,6 +81,7 @@ export class Replicas {
     assert.notEqual(code, exitFault, `${host} has an internal error: ${why}`);
     const isDamaged = sim.faults().some((fault) => fault.kind === "damagedDisks" && fault.host === host);
     assert(isDamaged, `${host} stops, although its disk is undamaged: ${why}`);
+    if (!builds[this.#build].repairs) return this.stop(id);
     // Until its first start is complete, a directory has no copy of its identity. The manual says to empty it then.
     assert(!sim.output(host).includes(startedLine), `${host} stops, and does not repair its disk: ${why}`);
     sim.onDisk(host, emptyDataFolder);

@@ -1,7 +1,7 @@
 // The built server and client under all faults: `quorate run test/programs/store/store.system.ts#current`.
 import { specifications } from "quorate/check";
 import { type System, system } from "quorate/programs";
-import { command } from "./built-package.ts";
+import { type BuildName, builds } from "./builds.ts";
 import { exerciseStore } from "./exercise-store.ts";
 import { dataFolder, hostOf, replicaIds } from "./layout.ts";
 import { terminal } from "./operator.ts";
@@ -9,13 +9,13 @@ import { withDeadlines } from "./steps.ts";
 
 const replicaHosts = replicaIds.map(hostOf);
 
-const storeOf = (busyMs: number): System =>
+const storeOf = (build: BuildName, busyMs: number): System =>
   system({
     hosts: {
       ...Object.fromEntries(
         replicaHosts.map((host) => [host, { run: "./replica.ts", disk: dataFolder, manual: true }]),
       ),
-      [terminal]: { run: command, manual: true, restart: "never" },
+      [terminal]: { run: builds[build].command, manual: true, restart: "never" },
     },
     faults: {
       hosts: replicaHosts,
@@ -33,10 +33,13 @@ const storeOf = (busyMs: number): System =>
       durationMsMax: Math.min(busyMs, 6_000),
     },
     linearizable: specifications.keyValue(),
-    test: (sim) => exerciseStore(withDeadlines(sim), busyMs),
+    test: (sim) => exerciseStore(withDeadlines(sim), build, busyMs),
   });
 
-export const current: System = storeOf(20_000);
+export const current: System = storeOf("current", 20_000);
 
 /** Short enough for `npm test`. */
-export const brief: System = storeOf(1_000);
+export const brief: System = storeOf("current", 1_000);
+
+/** Needs the build of release 0.3.0 in `releasedFolder`. */
+export const released: System = storeOf("released", 20_000);
