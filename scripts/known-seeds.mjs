@@ -3,7 +3,8 @@
 import { spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { ensureInstalled, ensureNode, root } from "./build/setup.mjs";
+import { ensureInstalled } from "./build/install.mjs";
+import { ensureNode, root } from "./build/setup.mjs";
 
 ensureNode();
 ensureInstalled();

@@ -4,8 +4,9 @@
 import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
+import { ensureInstalled } from "./build/install.mjs";
 import { build, make } from "./build/make.mjs";
-import { ensureInstalled, ensureNode, refuse, root } from "./build/setup.mjs";
+import { ensureNode, refuse, root } from "./build/setup.mjs";
 import { checkTypes, isOutsideProjects, lintFiles } from "./test/check-files.mjs";
 import { relatedTests } from "./test/related-tests.mjs";
 import { runWithSummary } from "./test/run-stages.mjs";

@@ -34,9 +34,12 @@ export const pageEntries = ["studio/page/main", "studio/engine/worker"];
 /** What `quorate studio` joins with an exercise, for the sandbox that runs hand-ins. */
 const sandboxEntry = "studio/exercise/sandbox/main";
 
+/** What `npm start` calls once it has built the studio. */
+const startEntry = "cli/commands/operate/up-studio";
+
 /** What the build itself calls to run the lessons. */
 export const lessonsEntry = "course/lab/syllabus/course-lesson";
 
 export const typedEntries = [...publicEntries, ...testedEntries];
 export const exportedEntries = typedEntries.filter((entry) => /^entries\/[^/]+$/.test(entry));
-export const entries = [...typedEntries, ...commandEntries, ...pageEntries, sandboxEntry, lessonsEntry];
+export const entries = [...typedEntries, ...commandEntries, ...pageEntries, sandboxEntry, startEntry, lessonsEntry];

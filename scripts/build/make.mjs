@@ -3,8 +3,9 @@ import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { filesBelow } from "./files-below.mjs";
+import { ensureBuildPackages, ensureInstalled, hasBuildPackages } from "./install.mjs";
 import { parts } from "./parts.mjs";
-import { ensureInstalled, ensureNode, refuse, root } from "./setup.mjs";
+import { ensureNode, refuse, root } from "./setup.mjs";
 
 const settings = ["package.json", "package-lock.json", "tsconfig.json", "tsconfig.base.json"];
 
@@ -81,25 +82,38 @@ function alone(work) {
   }
 }
 
+export const isBuilt = (names) => names.every(isCurrent);
+
 /** Builds the named parts, unless they are current. Returns false if one fails. */
-export const make = (names) =>
-  names.every(isCurrent) || alone(() => names.every((name) => isCurrent(name) || makePart(name)));
+export const make = (names) => isBuilt(names) || alone(() => names.every((name) => isCurrent(name) || makePart(name)));
 
 const allParts = Object.keys(parts);
 
+export const commandParts = ["generated", "code"];
+export const studioParts = allParts.filter((name) => name !== "commonjs");
+
 export const build = () => make(allParts);
 
-/** Installs and builds. Ends the process if that fails. */
-export function ensureReady(names = allParts) {
-  ensureNode();
-  ensureInstalled();
+function ensureBuilt(names) {
   if (!make(names)) refuse(70, "the sources of this clone do not compile: see the errors above.");
 }
 
-/** Builds only what `quorate ARGS` needs, so that it starts soon after an edit. A clone's first build is complete. */
+/** Installs all packages, and builds. Ends the process if that fails. */
+export function ensureReady(names = allParts) {
+  ensureNode();
+  ensureInstalled();
+  ensureBuilt(names);
+}
+
+/** Installs only the packages for the build, and builds. Ends the process if that fails. */
+export function ensureParts(names) {
+  ensureNode();
+  if (!hasBuildPackages()) alone(ensureBuildPackages);
+  ensureBuilt(names);
+}
+
+/** Installs and builds only what `quorate ARGS` needs, so that it starts soon in a new clone, and after an edit. */
 export function ensureReadyFor(args) {
   const servesStudio = args.includes("studio") || args.includes("--studio");
-  if (!existsSync(join(root, "dist"))) ensureReady();
-  else if (servesStudio) ensureReady(allParts.filter((name) => name !== "commonjs"));
-  else ensureReady(["generated", "code"]);
+  ensureParts(servesStudio ? studioParts : commandParts);
 }

@@ -2,8 +2,9 @@
 // With --check, it fails if a report is stale.
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
+import { ensureInstalled } from "../build/install.mjs";
 import { build } from "../build/make.mjs";
-import { ensureInstalled, ensureNode, refuse, root } from "../build/setup.mjs";
+import { ensureNode, refuse, root } from "../build/setup.mjs";
 
 const checkOnly = process.argv.includes("--check");
 ensureNode();

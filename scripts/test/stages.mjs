@@ -1,7 +1,8 @@
 // The stages of `npm test` and `npm run check`.
 
+import { ensureInstalled } from "../build/install.mjs";
 import { build } from "../build/make.mjs";
-import { compile, ensureInstalled, ensureNode, refuse } from "../build/setup.mjs";
+import { compile, ensureNode, refuse } from "../build/setup.mjs";
 import { bin, node } from "./run-node.mjs";
 import { runWithSummary } from "./run-stages.mjs";
 import { coreAndSliceStage, coreStage, fastStage, sliceStage } from "./test-stages.mjs";

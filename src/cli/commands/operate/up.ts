@@ -31,13 +31,12 @@ import { stopSignals } from "../../process/signals.ts";
 import { StopRequest } from "../../process/stop-request.ts";
 import { sayFailure } from "../../terminal/say-failure.ts";
 import { complain, print, printJson, terminalOf } from "../../terminal/terminal.ts";
-import { studioPort } from "../learn/studio/studio-port.ts";
-import { startStudio } from "../learn/studio/studio-server.ts";
 import { loadService } from "./load-machine.ts";
 import { ReplicaProcesses } from "./replica-processes.ts";
 import { startCommandOf } from "./start-command.ts";
 import { checkServesEtcd, etcdctlLines, etcdEndpointsOf, etcdModeOf, etcdOption } from "./up-etcd.ts";
 import { shownLine, type UpPhase } from "./up-lines.ts";
+import { serveStudio } from "./up-studio.ts";
 
 /** Options of `quorate up`. */
 export interface UpFlags {
@@ -309,14 +308,6 @@ const renew = async (cluster: LocalCluster): Promise<void> => {
   } catch (error) {
     sayFailure(error);
   }
-};
-
-/** Serves the studio beside the cluster. If the studio's default port is in use, takes any free port. */
-const serveStudio = async ({ json }: UpFlags): Promise<Server> => {
-  const { url, server } = await startStudio(studioPort).catch(() => startStudio(0));
-  if (json === true) complain(`the studio is at ${url}`);
-  else print(`\n${terminalOf().paint("See and break protocols in the browser", "bold")}\n  ${url}\n`);
-  return server;
 };
 
 /** Runs the replicas of a cluster until it receives a request to stop. */
