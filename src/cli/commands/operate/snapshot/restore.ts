@@ -62,7 +62,7 @@ const restoreOf = ({ source }: SnapshotHeader, after: number, flags: FloorFlags)
   restoreAfter(after, source === "etcd" ? { revision: flags.revision ?? after + 1 } : flags);
 
 const withoutUsersText =
-  "this copy of etcd lacks its users and roles, so the cluster will serve every client. If etcd has users, copy it again";
+  "this copy of etcd was made without users and roles, so the cluster will serve every client. If etcd has users, copy it again";
 
 /** Warns if the configuration lacks something that the restored state needs: TLS, or a large enough quota. */
 const warningsOf = ({ security }: ReplicaConfiguration, size: StateSize | null): readonly string[] => {
