@@ -21,7 +21,6 @@ const commandEntries = [
   "tools/child-processes/watchdog",
   "cli/workers/process-main",
   "cli/workers/search-worker",
-  "tools/user-files/module-hooks",
   "programs/modules/addon-worker",
 ];
 

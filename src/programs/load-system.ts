@@ -4,7 +4,8 @@ import { usage } from "../tools/errors/cli-error.ts";
 import type { Loaded } from "../tools/searches/loaded.ts";
 import { type Scenario, UsageError } from "../tools/simulator/index.ts";
 import { registerLoader } from "../tools/user-files/import-user-file.ts";
-import { callLoader } from "../tools/user-files/loader-calls.ts";
+import { project } from "../tools/user-files/module-hooks.ts";
+import { hashOfProgram } from "../tools/user-files/program-hash.ts";
 import { checkSystem } from "./check-system.ts";
 import { initProgramsOf } from "./databases/init-program.ts";
 import { prepareDatabases } from "./databases/prepare-database.ts";
@@ -64,7 +65,7 @@ export const loadSystem = async (path: string, wanted: string | undefined): Prom
     throw thrown instanceof UsageError ? usage(`${path} cannot be loaded: ${thrown.message}`) : thrown;
   });
   const programs = [...plan.hosts, ...[...inits.values()].map(({ host }) => host)];
-  const hash = callLoader("hash", file, [], programs.flatMap(codeFilesOf));
+  const hash = hashOfProgram(file, programs.flatMap(codeFilesOf), project);
   const databases = await prepareDatabases(system.hosts, dirname(file), inits);
   const hosts = plan.hosts.map((host) => ({ ...host, database: databases.get(host.name) }));
   const id = name === "default" ? basename(path) : `${basename(path)}#${name}`;

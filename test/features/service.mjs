@@ -180,6 +180,11 @@ export const service = {
     ],
     refuses: ["test/e2e/service/alarm.test.ts", "test/e2e/service/user-errors.test.ts"],
   },
+  "store: logs from another compiler": {
+    sources: ["src/tools/user-files/compare-compilers"],
+    works: tests("test/e2e/cli/older-logs.slow.test.ts", "runs as in the simulator", "is compared only until"),
+    refuses: "test/e2e/cli/older-logs.slow.test.ts: names an edit that keeps the old behaviour",
+  },
   "store: bugs in a custom state machine": {
     sources: [
       "src/service/replication/apply/",

@@ -5,9 +5,8 @@ import { dirname } from "node:path";
 import { manifestUrl } from "../../tools/package/built-files.ts";
 import { codeVersion } from "../../tools/package/code-version.ts";
 import { builtMapOf } from "../../tools/user-files/built-map.ts";
-import type { ProgramFile } from "../../tools/user-files/compile-for-programs.ts";
+import { compileForPrograms, type ProgramFile } from "../../tools/user-files/compile-for-programs.ts";
 import { isUsersFile } from "../../tools/user-files/library-imports.ts";
-import { callLoader } from "../../tools/user-files/loader-calls.ts";
 import { packageType } from "../../tools/user-files/module-format.ts";
 import { needsCompiler } from "../../tools/user-files/module-path.ts";
 import { DiskCache } from "./disk-cache.ts";
@@ -38,11 +37,11 @@ const keyOf = (path: string, typeOf: typeof packageType): string =>
 
 /** TypeScript is never cached: its output depends on each tsconfig.json that the compiler finds. */
 export const compileCached = (path: string): ProgramFile => {
-  if (needsCompiler(path)) return callLoader("compileForPrograms", path);
+  if (needsCompiler(path)) return compileForPrograms(path);
   const key = keyOf(path, rememberedType);
   const cached = cache().get(key);
   if (cached !== undefined) return JSON.parse(cached);
-  const file = callLoader("compileForPrograms", path);
+  const file = compileForPrograms(path);
   // The compiler reads the files itself, and they may have changed in between.
   if (keyOf(path, packageType) === key) cache().set(key, JSON.stringify(file));
   return file;

@@ -1,5 +1,4 @@
 // Finds and compiles the files of programs, once in a thread. Call these functions outside of any process.
-import { realpathSync, statSync } from "node:fs";
 import { createRequire, isBuiltin } from "node:module";
 import { basename, dirname, join, relative } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
@@ -9,7 +8,7 @@ import { inlineMapComment } from "../../tools/user-files/built-map.ts";
 import type { ModuleRequest, ProgramFile } from "../../tools/user-files/compile-for-programs.ts";
 import { announceCode } from "../../tools/user-files/late-code.ts";
 import { isUsersFile } from "../../tools/user-files/library-imports.ts";
-import { callLoader } from "../../tools/user-files/loader-calls.ts";
+import { urlOfImport } from "../../tools/user-files/module-hooks.ts";
 import { isInPackage } from "../../tools/user-files/module-path.ts";
 import { type NodeFunction, refusing } from "../node/patch.ts";
 import { compileCached } from "./cached-compiler.ts";
@@ -123,18 +122,9 @@ export interface ImportTarget {
   readonly query: string;
 }
 
-/** Most imports of a package name a file beside them. To ask the loader's thread for each would take seconds. */
-const neighbourOf = (specifier: string, importer: string): string | undefined => {
-  if (!isInPackage(importer) || !/^\.\.?\/[\w./-]+\.[cm]?js$/.test(specifier)) return undefined;
-  const path = join(dirname(importer), specifier);
-  return statSync(path, { throwIfNoEntry: false })?.isFile() ? realpathSync.native(path) : undefined;
-};
-
 export const resolvedImport: (specifier: string, importer: string) => ImportTarget = remembered(
   (specifier: string, importer: string) => {
-    const neighbour = neighbourOf(specifier, importer);
-    if (neighbour !== undefined) return { path: neighbour, query: "" };
-    const url = builtinPath(specifier) ?? callLoader("resolveImport", specifier, pathToFileURL(importer).href);
+    const url = builtinPath(specifier) ?? urlOfImport(specifier, importer);
     if (!url.startsWith("file:")) return { path: url, query: "" };
     return { path: fileURLToPath(url), query: url.replace(/^[^?#]*/, "") };
   },

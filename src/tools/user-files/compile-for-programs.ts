@@ -10,10 +10,10 @@ import { pathToFileURL } from "node:url";
 import { type ImportSpecifier, parse } from "es-module-lexer/minimal";
 import type { TransformOptions, TransformResult } from "esbuild";
 import { builtMapOf, inlineMapComment, mapComment } from "./built-map.ts";
-import type { CompiledModule } from "./compile-module.ts";
-import { withEsbuild } from "./esbuild-service.ts";
+import { withSyncEsbuild } from "./esbuild-service.ts";
 import { isUsersFile } from "./library-imports.ts";
 import { packageType } from "./module-format.ts";
+import { project } from "./module-hooks.ts";
 import { needsCompiler } from "./module-path.ts";
 import { isScript } from "./named-imports.ts";
 
@@ -42,8 +42,8 @@ export type ProgramFile = {
 
 const inlineMap = /(?:^|\n)\/\/# sourceMappingURL=data:[^,]*,(.*)\n?$/;
 
-const transform = (code: string, options: TransformOptions): Promise<TransformResult> =>
-  withEsbuild((esbuild) => esbuild.transform(code, { charset: "utf8", logLevel: "silent", ...options }));
+const transform = (code: string, options: TransformOptions): TransformResult =>
+  withSyncEsbuild(({ transformSync }) => transformSync(code, { charset: "utf8", logLevel: "silent", ...options }));
 
 /** Replaces parts of the code, and moves nothing else, so that its source map stays valid. */
 const overwritten = (code: string, parts: readonly (readonly [from: number, to: number, text?: string])[]): string => {
@@ -88,7 +88,7 @@ const withQuotedNames = (code: string): string =>
 const readOf = (request: number, name: string): string =>
   name === "*" ? `$import${request}$` : `$import${request}$.${propertyOf(name)}`;
 
-const asModule = async (path: string, source: string): Promise<ProgramFile> => {
+const asModule = (path: string, source: string): ProgramFile => {
   const [imports, exports] = parse(source);
   const statements = imports.filter(({ d }) => d === -1);
   const bindings = statements.map(({ ss, s }) => bindingsIn(source.slice(ss, s)));
@@ -110,8 +110,8 @@ const asModule = async (path: string, source: string): Promise<ProgramFile> => {
   const body = blank.replace(inlineMap, (map) => `\n;function $exports$() { return { ${getters} }; }\n${map}`);
   const reads = bindings.flatMap((bound, at) => bound.map(([local, name]) => [local, readOf(at, name)]));
   const define = { "import.meta": "$meta$", ...Object.fromEntries(reads) };
-  const compiled = async (awaits: boolean): Promise<ProgramFile> => {
-    const { code, map } = await transform(body, {
+  const compiled = (awaits: boolean): ProgramFile => {
+    const { code, map } = transform(body, {
       define,
       banner: ";",
       sourcemap: "external",
@@ -120,7 +120,11 @@ const asModule = async (path: string, source: string): Promise<ProgramFile> => {
     });
     return { kind: "module", code: withQuotedNames(code), map, requests, awaits };
   };
-  return compiled(false).catch(() => compiled(true));
+  try {
+    return compiled(false);
+  } catch {
+    return compiled(true);
+  }
 };
 
 /**
@@ -132,7 +136,7 @@ const renames = (text: string, code: string): boolean =>
     ([, numbered, anonymous]) => !text.includes(numbered ?? anonymous!),
   );
 
-const normalized = async (path: string, text: string): Promise<string> => {
+const normalized = (path: string, text: string): string => {
   const options = {
     format: "esm",
     target: `node${process.versions.node}`,
@@ -140,26 +144,23 @@ const normalized = async (path: string, text: string): Promise<string> => {
     sourcemap: "inline",
     sourcesContent: isUsersFile(path),
   } as const;
-  const { code } = await transform(text, options);
-  return renames(text, code) ? (await transform(text, { ...options, keepNames: true })).code : code;
+  const { code } = transform(text, options);
+  return renames(text, code) ? transform(text, { ...options, keepNames: true }).code : code;
 };
 
-const compileJavaScriptModule = async (path: string, text: string): Promise<ProgramFile> => {
+const compileJavaScriptModule = (path: string, text: string): ProgramFile => {
   // Without an export, esbuild would take a file that mentions `module` for CommonJS.
-  const compile = async (comment: string): Promise<ProgramFile> =>
-    asModule(path, await normalized(path, `${text.replace(mapComment, "")}\n;export {};${comment}`));
+  const compile = (comment: string): ProgramFile =>
+    asModule(path, normalized(path, `${text.replace(mapComment, "")}\n;export {};${comment}`));
   const builtMap = isUsersFile(path) ? builtMapOf(path) : undefined;
-  const debuggerMap = builtMap && (await compile(inlineMapComment(JSON.stringify(builtMap)))).map;
-  return { ...(await compile("")), debuggerMap };
+  const debuggerMap = builtMap && compile(inlineMapComment(JSON.stringify(builtMap))).map;
+  return { ...compile(""), debuggerMap };
 };
 
 /** Compiles a file by Node's rules, and by those of tsx if it is TypeScript. */
-export const compileForPrograms = async (
-  path: string,
-  compileTypeScript: (path: string) => Promise<CompiledModule>,
-): Promise<ProgramFile> => {
+export const compileForPrograms = (path: string): ProgramFile => {
   if (needsCompiler(path)) {
-    const { format, source } = await compileTypeScript(path);
+    const { format, source } = project.compile(path);
     if (format === "module") return asModule(path, source);
     const map = Buffer.from(inlineMap.exec(source)![1]!, "base64").toString();
     return { ...asCommonJs(source.replace(inlineMap, "")), map };

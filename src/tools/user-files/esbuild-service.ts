@@ -5,12 +5,7 @@ import { nodeImportError } from "./library-imports.ts";
 
 type Esbuild = typeof import("esbuild");
 
-/**
- * esbuild's process ends after this time without work, so that it doesn't hold memory for as long as a replica runs.
- */
-const idleMs = 1_000;
-let pending = 0;
-let idleTimer: NodeJS.Timeout | undefined;
+let loaded: Esbuild | undefined;
 
 /** Why an import fails, and what to do. */
 const notFoundText = (specifier: string, place: string): string => {
@@ -34,19 +29,38 @@ const errorOf = ({ errors: [first] = [], message = "" }: Partial<BuildFailure>):
   return missing(`esbuild does not run: ${reason} Install quorate on this machine, with its optional dependencies.`);
 };
 
-/** Starts esbuild on demand. Its errors are written for the command line. */
+/** Loads esbuild on demand, with `require`, since the module hooks can't wait for an `import`. */
+const esbuild = (): Esbuild => {
+  loaded ??= createRequire(import.meta.url)("esbuild") as Esbuild;
+  return loaded;
+};
+
+/** Calls esbuild. Its errors are written for the command line. */
 export const withEsbuild = async <Result>(use: (esbuild: Esbuild) => Promise<Result>): Promise<Result> => {
-  let esbuild: Esbuild | undefined;
-  pending++;
-  clearTimeout(idleTimer);
   try {
-    // Load esbuild with `require`: `import` would call the module hooks, which themselves need esbuild.
-    esbuild = createRequire(import.meta.url)("esbuild") as Esbuild;
-    return await use(esbuild);
+    return await use(esbuild());
   } catch (thrown) {
     throw errorOf(thrown as Partial<BuildFailure>);
-  } finally {
-    pending--;
-    if (pending === 0) idleTimer = setTimeout(() => void esbuild?.stop(), idleMs).unref();
   }
 };
+
+/** Like `withEsbuild`, for its synchronous functions. These work in a simulation too, after `startSyncEsbuild`. */
+export const withSyncEsbuild = <Result>(use: (esbuild: Esbuild) => Result): Result => {
+  try {
+    return use(esbuild());
+  } catch (thrown) {
+    throw errorOf(thrown as Partial<BuildFailure>);
+  }
+};
+
+/** Starts the thread in which esbuild serves synchronous calls. That needs the globals that a simulation forbids. */
+export const startSyncEsbuild = (): void => {
+  try {
+    esbuild().transformSync("");
+  } catch {
+    // JavaScript loads without esbuild. The first file that needs esbuild reports the error.
+  }
+};
+
+/** Frees esbuild's memory. A later call starts it again. */
+export const stopEsbuild = (): void => void loaded?.stop();

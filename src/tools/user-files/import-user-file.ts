@@ -1,16 +1,18 @@
 import { existsSync, realpathSync } from "node:fs";
-import { createRequire, register } from "node:module";
+import nodeModule, { createRequire } from "node:module";
 import { dirname, isAbsolute, relative } from "node:path";
 import { pathToFileURL } from "node:url";
 import { missing, usage } from "../errors/cli-error.ts";
-import { builtFile } from "../package/built-files.ts";
 import { readSource, sourceHash } from "../package/source-hash.ts";
+import { diagnose } from "./build-bundle.ts";
+import { startSyncEsbuild } from "./esbuild-service.ts";
 import { announceCode } from "./late-code.ts";
 import { libraryPath } from "./library-imports.ts";
 import { loadError } from "./load-error.ts";
-import { callLoader } from "./loader-calls.ts";
+import { importedFiles, load, project, resolve } from "./module-hooks.ts";
 import { mayImport } from "./module-path.ts";
-import { onRequire, registerRequireHooks } from "./require-hooks.ts";
+import { hashOfProgram } from "./program-hash.ts";
+import { onRequire } from "./require-hooks.ts";
 
 type Exports = { readonly [name: string]: unknown };
 
@@ -25,7 +27,7 @@ const { cache: requireCache } = createRequire(import.meta.url);
 const modules = new Map<string, UserModule>();
 let isRegistered = false;
 
-/** Bun and Deno ignore the hooks of `register`. */
+/** The hooks rely on the way Node loads modules. */
 const requireNode = (): void => {
   const runtime = ["Bun", "Deno"].find((name) => name.toLowerCase() in process.versions);
   if (runtime !== undefined)
@@ -34,31 +36,26 @@ const requireNode = (): void => {
     );
 };
 
-/** Lets this thread load users' files. Needs the globals that a simulation forbids. */
-export const registerLoader = (): void => {
+const registerHooks = (): void => {
   if (isRegistered) return;
   requireNode();
   isRegistered = true;
-  // Node deprecates `register`, but the hooks of its successor can't wait for esbuild. Users can't act on that warning.
-  const wasQuiet: unknown = Reflect.get(process, "noDeprecation");
-  Reflect.set(process, "noDeprecation", true);
-  register(builtFile("tools/user-files/module-hooks.js"));
-  Reflect.set(process, "noDeprecation", wasQuiet);
-  registerRequireHooks();
+  nodeModule.registerHooks({ resolve, load });
   process.setSourceMapsEnabled(true);
 };
 
-const run = async (path: string, isReplica: boolean): Promise<Exports> => {
-  registerLoader();
-  callLoader("begin", isReplica);
+/** Lets this thread load users' files in a simulation. Needs the globals that a simulation forbids. */
+export const registerLoader = (): void => {
+  registerHooks();
+  startSyncEsbuild();
+};
+
+const run = async (path: string): Promise<Exports> => {
   try {
     return await import(pathToFileURL(path).href);
   } catch (thrown) {
-    // Ask the bundler for the error, since it names the line and Node does not.
-    if (thrown instanceof SyntaxError || Object(thrown).code === "ERR_MODULE_NOT_FOUND") callLoader("diagnose", path);
+    if (thrown instanceof SyntaxError || Object(thrown).code === "ERR_MODULE_NOT_FOUND") diagnose(path);
     throw thrown;
-  } finally {
-    for (const warning of callLoader("warnings")) process.emitWarning(warning);
   }
 };
 
@@ -73,11 +70,11 @@ const commonJsExports = (path: string, namespace: Exports): Exports | undefined 
 const loading = async <Loaded>(
   path: string,
   shown: string,
-  load: (real: string) => Promise<Loaded>,
+  use: (real: string) => Promise<Loaded>,
 ): Promise<Loaded> => {
   if (!existsSync(path)) throw usage(`${shown} cannot be loaded: there is no such file.`);
   try {
-    return await load(realpathSync(path));
+    return await use(realpathSync(path));
   } catch (thrown) {
     throw loadError(shown, thrown);
   }
@@ -92,11 +89,10 @@ const hashOfRequired = (specifier: string, importer: string): string => {
     // Don't hash a native addon, since its bytes differ between platforms.
     if (path.endsWith(".node")) return "native";
     const { text } = readSource(dirname(path), path);
-    // This runs inside a step with a time limit, so the slow bundler is used only for ES modules. The dependencies of a
+    // This runs inside a step with a time limit, so only the imports of ES modules are followed. The dependencies of a
     // CommonJS module are announced anyway when it requires them.
     if (!mayImport(text)) return sourceHash([{ name: "", text }]);
-    callLoader("begin", false);
-    return callLoader("hash", path, []);
+    return hashOfProgram(path, [], project);
   } catch {
     // `require` reports the cause. The missing file still gets a hash, since a verdict may depend on that failure.
     return "missing";
@@ -126,16 +122,18 @@ const noteRequire = (specifier: string, importer: string): void => {
 };
 
 const runAndHash = async (path: string): Promise<UserModule> => {
+  registerLoader();
   if (required === undefined) onRequire(noteRequire);
   const files = new Set<string>();
   required = files;
-  const namespace = await run(path, false);
+  const importedBefore = importedFiles.length;
+  const namespace = await run(path);
   // Add the dependencies from the require cache. A module that was loaded for an earlier file does not call `require`
   // again, so its dependencies were not noted.
   for (const file of files)
     if (libraryPath(file, "") === undefined)
       for (const { filename } of requireCache[file]?.children ?? []) files.add(filename);
-  const hash = callLoader("hash", path, [...files]);
+  const hash = hashOfProgram(path, [...importedFiles.slice(importedBefore), ...files], project);
   return { exports: commonJsExports(path, namespace) ?? namespace, hash };
 };
 
@@ -153,17 +151,18 @@ export const importUserFile = (path: string, shown: string): Promise<UserModule>
     return module;
   });
 
-const importValues = (path: string, isReplica: boolean): Promise<readonly unknown[]> =>
+const importValues = (path: string, register: () => void): Promise<readonly unknown[]> =>
   loading(path, path, async (real) => {
-    const namespace = await run(real, isReplica);
+    register();
+    const namespace = await run(real);
     return [...Object.values(namespace), ...Object.values(commonJsExports(real, namespace) ?? {})];
   });
 
 /**
  * Runs the file of a replica's state machine. Returns its exports in Node's order, which decides which one is used if
- * several qualify.
+ * several qualify. A replica keeps its globals, so esbuild starts only if a file needs it.
  */
-export const importStateMachine = (path: string): Promise<readonly unknown[]> => importValues(path, true);
+export const importStateMachine = (path: string): Promise<readonly unknown[]> => importValues(path, registerHooks);
 
 /** Runs a user's file without hashing it, and returns its exports. */
-export const importExports = (path: string): Promise<readonly unknown[]> => importValues(path, false);
+export const importExports = (path: string): Promise<readonly unknown[]> => importValues(path, registerLoader);

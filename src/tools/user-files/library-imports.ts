@@ -1,7 +1,7 @@
 import { createRequire } from "node:module";
 import { relative, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
-import type { OnResolveResult, Platform, Plugin } from "esbuild";
+import type { OnResolveResult, Plugin } from "esbuild";
 import { type CliError, usage } from "../errors/cli-error.ts";
 import { builtFile, manifestUrl } from "../package/built-files.ts";
 import { isInPackage } from "./module-path.ts";
@@ -39,16 +39,18 @@ export const libraryPath = (specifier: string, folder: string): string | undefin
 /** Whether a file belongs neither to an installed package nor to this one. */
 export const isUsersFile = (path: string): boolean => !isInPackage(path) && !path.startsWith(dist);
 
+/** The imports of this package, as patterns for esbuild's `external`. */
+export const libraryPatterns: readonly string[] = ["quorate", `${dist}*`];
+
 /** Where the studio serves a file of this package. */
 const urlOf = (path: string): string => `/${relative(dist, path).replaceAll("\\", "/")}`;
 
 /** Keeps this package out of a bundle: a second copy would have its own classes and state. */
-export const libraryImports = (platform: Platform): Plugin => ({
+export const libraryImports: Plugin = {
   name: "library-imports",
   setup: (build) => {
     build.onResolve({ filter: /./ }, ({ path: written, resolveDir, kind }): OnResolveResult | undefined => {
-      if (platform === "browser" && nodeEntries.includes(written))
-        return { errors: [{ detail: { nodeEntry: written } }] };
+      if (nodeEntries.includes(written)) return { errors: [{ detail: { nodeEntry: written } }] };
       try {
         const file = written.startsWith("file:") ? fileURLToPath(written) : undefined;
         const path = libraryPath(file ?? written, resolveDir);
@@ -66,4 +68,4 @@ export const libraryImports = (platform: Platform): Plugin => ({
       contents: `export * from ${JSON.stringify(path)};`,
     }));
   },
-});
+};

@@ -6,6 +6,5 @@ import { exitMissing } from "../errors/exit-code.ts";
 export const loadError = (shown: string, thrown: unknown): CliError => {
   const reason = (isError(thrown) ? thrown.message : String(thrown)).split("\n").slice(0, 6).join(" ").trim();
   const message = `${shown} cannot be loaded: ${reason}`;
-  // An error from the thread of the module hooks keeps its fields, but not its class.
   return Object(thrown).exitCode === exitMissing ? missing(message) : usage(message);
 };

@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { type ImportSpecifier, parse } from "es-module-lexer/minimal";
 import { readSource } from "../package/source-hash.ts";
-import { withEsbuild } from "./esbuild-service.ts";
+import { withSyncEsbuild } from "./esbuild-service.ts";
 
 /** The field `type` of the package.json that applies to a folder. */
 export const packageType = (folder: string): unknown => {
@@ -20,11 +20,11 @@ export const isDeclaredModule = (path: string): boolean =>
   path.endsWith(".mts") || (!path.endsWith(".cts") && packageType(dirname(path)) === "module");
 
 /** The names of CommonJS that compiled code declares itself, as in `const require = createRequire(…)`. */
-export const declaredCommonJsNames = (code: string): readonly string[] =>
+const declaredCommonJsNames = (code: string): readonly string[] =>
   code.match(/(?<=^(?:const|let) )(?:__dirname|__filename|require|module|exports)(?= )/gm) ?? [];
 
-/** Whether a file with this compiled code is CommonJS. As in 0.2.0, `module.exports` works in any type of package. */
-export const isCommonJs = async (path: string, code: string): Promise<boolean> => {
+/** Whether a file with this compiled code is CommonJS. `module.exports` works in any type of package. */
+export const isCommonJs = (path: string, code: string): boolean => {
   if (parse(code)[1].length > 0) return false;
   if (path.endsWith(".cts")) return true;
   // A file that declares such a name itself is an ES module, because the declaration would be an error in CommonJS.
@@ -32,8 +32,8 @@ export const isCommonJs = async (path: string, code: string): Promise<boolean> =
   // Keep a declared ES module with imports as it is. If it were compiled to CommonJS, its imports would become calls of
   // `require`, and the imported modules could not use top-level `await`.
   if (isDeclaredModule(path) && staticImports(code).length > 0) return false;
-  const { metafile } = await withEsbuild(({ build }) =>
-    build({ stdin: { contents: code }, format: "esm", metafile: true, write: false, logLevel: "silent" }),
+  const { metafile } = withSyncEsbuild(({ buildSync }) =>
+    buildSync({ stdin: { contents: code }, format: "esm", metafile: true, write: false, logLevel: "silent" }),
   );
   const { format } = Object.values(metafile.inputs)[0]!;
   if (format !== undefined) return format === "cjs" && !path.endsWith(".mts");

@@ -8,20 +8,20 @@ import { inlineModule } from "./named-imports.ts";
 /** Access to a program's modules by their URLs. */
 export interface ModuleGraph {
   /** The source of a compiled ES module; undefined for any other module. */
-  sourceOf(url: string): Promise<string | undefined>;
-  resolve(specifier: string, parentUrl: string): Promise<string>;
+  sourceOf(url: string): string | undefined;
+  resolve(specifier: string, parentUrl: string): string;
 }
 
 /** The names that a module exports; undefined if they are not all known. */
-const exportsOf = async (start: string, graph: ModuleGraph): Promise<ReadonlySet<string> | undefined> => {
+const exportsOf = (start: string, graph: ModuleGraph): ReadonlySet<string> | undefined => {
   const names = new Set<string>();
   const urls = new Set([start]);
   for (const url of urls) {
-    const source = await graph.sourceOf(url);
+    const source = graph.sourceOf(url);
     if (source === undefined) return undefined;
     for (const { n: name } of parse(source)[1]) if (name !== "default" || url === start) names.add(name);
     for (const { n: specifier, ss: at } of staticImports(source))
-      if (source.startsWith("export * from", at)) urls.add(await graph.resolve(specifier!, url));
+      if (source.startsWith("export * from", at)) urls.add(graph.resolve(specifier!, url));
   }
   return names;
 };
@@ -36,12 +36,8 @@ export const possibleTypes = (path: string, source: string, names: readonly stri
 };
 
 /** A module that re-exports `url`, with placeholders for types. Undefined if the importer re-exports no type. */
-export const withTypes = async (
-  url: string,
-  reexported: readonly string[],
-  graph: ModuleGraph,
-): Promise<string | undefined> => {
-  const values = reexported.length === 0 ? undefined : await exportsOf(url, graph);
+export const withTypes = (url: string, reexported: readonly string[], graph: ModuleGraph): string | undefined => {
+  const values = reexported.length === 0 ? undefined : exportsOf(url, graph);
   const types = reexported.filter((name) => values?.has(name) === false);
   if (types.length === 0) return undefined;
   const from = `from ${JSON.stringify(url)};`;

@@ -1,7 +1,7 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
-import { hashOfProgram } from "../../../src/tools/user-files/build-bundle.ts";
+import { hashOfProgram } from "../../../src/tools/user-files/program-hash.ts";
 import { quotingScenario, writeFiles } from "../../support/project.ts";
 import { quorate, scratchFolder } from "./command.ts";
 

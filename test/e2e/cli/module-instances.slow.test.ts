@@ -11,10 +11,6 @@ const requiring = 'import { createRequire } from "node:module"; const require = 
 const asReplica = ["up", "--data", "data", "--machine"];
 let projects = 0;
 
-const strippingIf = (stripsTypes: boolean): NodeJS.ProcessEnv => ({
-  NODE_OPTIONS: stripsTypes ? "" : "--no-strip-types",
-});
-
 /** Appends a statement that throws `result` to the first file, loads that file, and returns stderr. */
 const messagesOf = (args: readonly string[], files: Files, env: NodeJS.ProcessEnv = {}): string => {
   const cwd = join(scratch, `${++projects}`);
@@ -56,6 +52,41 @@ const result = [a === require("./a.cjs").a, c, typed === require("./b.cts"), jso
     };
     expect(messagesOf(args, files)).toContain("<true,true,true,true,true,true>");
   });
+
+  it("tsconfig.json decides on class fields, decorators and aliases, and unused imports don't run", () => {
+    const compilerOptions = { target: "es2021", experimentalDecorators: true, paths: { fees: ["./own.ts"] } };
+    const files = {
+      "main.ts": `import { unused } from "./plugin.ts"; import { source } from "fees";
+let decorated; const note = (_: object, name: string) => { decorated = name; };
+class State { owner?: string; n = 0; @note method() {} }
+export const result = [Object.keys(new State()), decorated, source];`,
+      "plugin.ts": 'throw new Error("ran"); export const unused = 1;',
+      "own.ts": 'export const source = "alias";',
+      "node_modules/fees/index.js": 'exports.source = "package";',
+      "tsconfig.json": JSON.stringify({ compilerOptions }),
+    };
+    expect(messagesOf(args, files)).toContain("<n,method,alias>");
+  });
+
+  it("a required ES module can import what an imported one can", () => {
+    const files = {
+      "main.ts": 'export const result = require("./a").result;',
+      "a.ts": 'import { network } from "quorate"; import { b } from "./b"; export const result = [typeof network, b];',
+      "b.ts": "export enum Kind { One = 1 } export const b = Kind.One;",
+    };
+    expect(messagesOf(args, files)).toContain("<function,1>");
+  });
+});
+
+it("a path without an extension means TypeScript in a project, and JavaScript in a package", () => {
+  const files = {
+    "main.ts": 'import own from "./a"; import theirs from "words/a"; const result = [own, theirs];',
+    "a.ts": 'export default "ts";',
+    "a.js": 'module.exports = "js";',
+    "node_modules/words/a.ts": 'export default "ts";',
+    "node_modules/words/a.js": 'module.exports = "js";',
+  };
+  expect(messagesOf(asReplica, files)).toContain("<ts,js>");
 });
 
 it("a type can be re-exported without `type`, and values in the same export stay live bindings", () => {
@@ -68,8 +99,10 @@ it("a type can be re-exported without `type`, and values in the same export stay
   expect(messagesOf(asReplica, files)).toContain("<1>");
 });
 
-describe("a state machine of release 0.2.0", () => {
-  it("a JavaScript state machine of 0.2.0 runs exactly as in Node, even without esbuild", () => {
+describe("a replica's loader", () => {
+  const esm = { "package.json": '{ "type": "module" }' };
+
+  it("a JavaScript state machine runs exactly as in Node, even without esbuild", () => {
     const files = {
       "main.mjs": `import sloppy from "./sloppy.cjs"; import one from "./a.mjs?1"; import two from "./a.mjs?2";
 let early; try { early = late; } catch (error) { early = error.name; } const late = 1;
@@ -79,41 +112,6 @@ const result = [sloppy, one === two, early, typeof require, (a)=>a+0x1];`,
     };
     const messages = messagesOf(asReplica, files, { ESBUILD_BINARY_PATH: "/bin/false" });
     expect(messages).toContain("<8,false,ReferenceError,undefined,(a)=>a+0x1>");
-  });
-
-  it("a state machine of 0.2.0 keeps its class fields whatever tsconfig.json says, with a warning", () => {
-    const messages = messagesOf(asReplica, {
-      "main.ts": "class State { owner?: string }\nexport const result = Object.keys(new State());",
-      "tsconfig.json": '{ "compilerOptions": { "target": "es2020" } }',
-    });
-    expect(messages).toContain("<owner>");
-    expect(messages).toContain("main.ts may run differently");
-  });
-
-  it.each([true, false])("an unused import is executed if Node strips types: %s", (stripsTypes) => {
-    const files = {
-      "main.ts": 'import { unused } from "./plugin.ts"; import { result } from "./list.ts";',
-      "plugin.ts": 'import { result } from "./list.ts"; export const unused = result.push("ran");',
-      "list.ts": "export const result: string[] = [];",
-      "tsconfig.json": '{ "compilerOptions": { "target": "es2022", "strict": true } }',
-    };
-    const messages = messagesOf(asReplica, files, strippingIf(stripsTypes));
-    expect(messages).toContain(stripsTypes ? "<ran>" : "<>");
-    expect(messages.includes("may run differently")).toBe(stripsTypes);
-  });
-});
-
-describe("a replica's loader", () => {
-  const esm = { "package.json": '{ "type": "module" }' };
-
-  it("keeps the fields of a class with legacy decorators, with a warning", () => {
-    const messages = messagesOf(asReplica, {
-      "main.ts":
-        "const d = () => {}; class S { owner?: 1; n = 0; @d m() {} }\nexport const result = Object.keys(new S());",
-      "tsconfig.json": '{ "compilerOptions": { "target": "es2021", "experimentalDecorators": true } }',
-    });
-    expect(messages).toContain("<owner,n>");
-    expect(messages).toContain("may run differently");
   });
 
   it("does not mistake an ES module that mentions `exports` for CommonJS, and imports non-ASCII names", () => {
@@ -146,23 +144,19 @@ describe("a replica's loader", () => {
     expect(messagesOf(asReplica, { ...files, ...esm })).toContain("<1>");
   });
 
-  it.each([
-    ["require('node:os')", false],
-    ["__dirname", true],
-  ])("warns about a CommonJS name only if the file does not declare it: %s", (use, warns) => {
-    const files = { "main.ts": `${requiring} export const result = Boolean(${use});` };
-    const messages = messagesOf(asReplica, files, strippingIf(false));
-    expect(messages).toContain("<true>");
-    expect(messages.includes("uses names of CommonJS")).toBe(warns);
+  it("provides the names of CommonJS, unless the file declares them", () => {
+    const files = { "main.ts": `${requiring} export const result = [typeof require("node:os"), Boolean(__dirname)];` };
+    expect(messagesOf(asReplica, files)).toContain("<object,true>");
   });
 
-  it.each([true, false])("runs no file as the main module, and warns of a renamed class: %s", (stripsTypes) => {
-    const files = {
-      "main.ts":
-        "new Map(); const f = () => { class Map {} return Map.name; };\nexport const result = [require.main === module, f()];",
-    };
-    const messages = messagesOf(asReplica, files, strippingIf(stripsTypes));
-    expect(messages).toContain(stripsTypes ? "<false,Map>" : "<false,Map2>");
-    expect(messages.includes("may run differently")).toBe(!stripsTypes);
-  });
+  it.each(["", "--no-strip-types"])(
+    "runs no file as the main module, and keeps names, with the options %j",
+    (options) => {
+      const files = {
+        "main.ts":
+          "new Map(); const f = () => { class Map {} return Map.name; };\nexport const result = [require.main === module, f()];",
+      };
+      expect(messagesOf(asReplica, files, { NODE_OPTIONS: options })).toContain("<false,Map>");
+    },
+  );
 });

@@ -1,27 +1,9 @@
-import { replicatedService, type StateMachine } from "../../../service/replication/index.ts";
+import { replicatedService } from "../../../service/replication/index.ts";
 import type { AnyService, ReplicaConfiguration } from "../../../service/server/index.ts";
 import { keyValueMachine } from "../../../service/store/index.ts";
-import { usage } from "../../../tools/errors/cli-error.ts";
-import { importStateMachine } from "../../../tools/user-files/import-user-file.ts";
 
-// biome-ignore lint/suspicious/noExplicitAny: the types of a user's state machine are unknown here.
-type AnyMachine = StateMachine<any, any, any, any, any>;
-
-const isMachine = (value: unknown): value is AnyMachine =>
-  typeof value === "object" &&
-  value !== null &&
-  ["init", "apply", "query"].every((name) => typeof (value as { [name: string]: unknown })[name] === "function");
-
-const isService = (value: unknown): value is AnyService =>
-  typeof value === "object" && value !== null && "machine" in value && isMachine(value.machine);
-
-/** The service that a user's file exports: a state machine, or the result of `replicate`. */
-const serviceIn = (exports: readonly unknown[], file: string): AnyService => {
-  for (const value of exports) {
-    if (isService(value)) return value;
-    if (isMachine(value)) return replicatedService(value);
-  }
-  throw usage(`${file} exports no state machine: an object with name, version, init, apply and query`);
+type ServiceConfiguration = Pick<ReplicaConfiguration, "machine" | "quotaBytes" | "retention"> & {
+  readonly directory?: string;
 };
 
 /** The service that a replica runs: the user's state machine, or the key-value store. */
@@ -29,10 +11,12 @@ export const loadService = async ({
   machine: file,
   quotaBytes,
   retention,
-}: Pick<ReplicaConfiguration, "machine" | "quotaBytes" | "retention">): Promise<AnyService> => {
+  directory,
+}: ServiceConfiguration): Promise<AnyService> => {
   if (file === undefined)
     return replicatedService(
       keyValueMachine({ storeBytesMax: quotaBytes, ...(retention && { retention }) }),
     ) as AnyService;
-  return serviceIn(await importStateMachine(file), file);
+  const { loadMachineFile } = await import("./load-machine-file.ts");
+  return loadMachineFile(file, directory);
 };

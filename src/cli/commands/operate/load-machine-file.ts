@@ -1,0 +1,62 @@
+import { existsSync, realpathSync } from "node:fs";
+import { join } from "node:path";
+import { lacksCompilerMarkIn } from "../../../service/host/directory/directory-identity.ts";
+import { DirectoryRefusedError } from "../../../service/host/errors.ts";
+import { nodeFiles } from "../../../service/host/files/node-files.ts";
+import { readingCopies } from "../../../service/host/repair/found-superblock.ts";
+import { oneCompilerFeature } from "../../../service/host/transport/features.ts";
+import { replicatedService, type StateMachine } from "../../../service/replication/index.ts";
+import type { AnyService } from "../../../service/server/index.ts";
+import type { ServedService } from "../../../service/server/replica/replica-options.ts";
+import { usage } from "../../../tools/errors/cli-error.ts";
+import { editsForOlderLog } from "../../../tools/user-files/compare-compilers.ts";
+import { stopEsbuild } from "../../../tools/user-files/esbuild-service.ts";
+import { importStateMachine } from "../../../tools/user-files/import-user-file.ts";
+
+// biome-ignore lint/suspicious/noExplicitAny: the types of a user's state machine are unknown here.
+type AnyMachine = StateMachine<any, any, any, any, any>;
+
+const isMachine = (value: unknown): value is AnyMachine =>
+  typeof value === "object" &&
+  value !== null &&
+  ["init", "apply", "query"].every((name) => typeof (value as { [name: string]: unknown })[name] === "function");
+
+const isService = (value: unknown): value is AnyService =>
+  typeof value === "object" && value !== null && "machine" in value && isMachine(value.machine);
+
+/** The service that a user's file exports: a state machine, or the result of `replicate`. */
+const serviceIn = (exports: readonly unknown[], file: string): AnyService => {
+  for (const value of exports) {
+    if (isService(value)) return value;
+    if (isMachine(value)) return replicatedService(value);
+  }
+  throw usage(`${file} exports no state machine: an object with name, version, init, apply and query`);
+};
+
+/** @throws DirectoryRefusedError if the log of a directory without the compiler's mark might replay to another state. */
+const checkOlderLog = (directory: string, file: string): void => {
+  const edits = existsSync(file) ? editsForOlderLog(realpathSync(file)) : [];
+  if (edits.length === 0) return;
+  throw new DirectoryRefusedError(
+    `${directory} was written by a release that compiled your state machine differently, so its log might replay to another state. The directory is unchanged. To keep the old behaviour, make these edits for every replica, and start again. ${edits.join(" ")}`,
+  );
+};
+
+const loadFor = async (directory: string, file: string): Promise<AnyService & ServedService> => {
+  const isOlder = await lacksCompilerMarkIn(await readingCopies(nodeFiles, directory), directory);
+  // Check also if loading fails, since the difference may be the cause.
+  const exports = await importStateMachine(file).finally(() => isOlder && checkOlderLog(directory, file));
+  const service = serviceIn(exports, file);
+  // A new replica may get its log from members with the other compiler. If that matters, the feature keeps them away.
+  const needsFeature = !existsSync(join(directory, "log")) && editsForOlderLog(realpathSync(file)).length > 0;
+  return needsFeature ? { ...service, neededFeature: oneCompilerFeature } : service;
+};
+
+/** The service in a user's file. `directory` is that of the replica that is to run it, and is not changed. */
+export const loadMachineFile = async (file: string, directory: string | undefined): Promise<AnyService> => {
+  try {
+    return directory === undefined ? serviceIn(await importStateMachine(file), file) : await loadFor(directory, file);
+  } finally {
+    stopEsbuild();
+  }
+};
