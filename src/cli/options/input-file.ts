@@ -1,4 +1,5 @@
 import { readFileSync } from "node:fs";
+import { decodeText, TextEncodingError } from "../../model/plain/text-encoding.ts";
 import { usage } from "../../tools/errors/cli-error.ts";
 
 const reasons: { readonly [code: string]: string } = {
@@ -15,8 +16,9 @@ const reasons: { readonly [code: string]: string } = {
 export const readInput = (path: string): string => {
   if (path.trim() === "") throw usage("the path of the trace is empty: give a file that --trace FILE wrote.");
   try {
-    return readFileSync(path, "utf8");
+    return decodeText(readFileSync(path));
   } catch (thrown) {
+    if (thrown instanceof TextEncodingError) throw usage(`${path} cannot be read: ${thrown.message}.`);
     const { code = "", message } = thrown as NodeJS.ErrnoException;
     throw usage(`${path} cannot be read: ${reasons[code] ?? message}. Give a file that --trace FILE wrote.`);
   }

@@ -1,19 +1,20 @@
 // Passwords are never passed as arguments, because other users of the machine can read a process's arguments.
+
 import { readFileSync } from "node:fs";
 import { createInterface } from "node:readline";
 import { Writable } from "node:stream";
+import { decodeText, pieceDecoder } from "../../model/plain/text-encoding.ts";
 import type { LoginOptions } from "../../service/client/client-options.ts";
 import { usage } from "../../tools/errors/cli-error.ts";
 import { complain } from "../terminal/terminal.ts";
 import type { ClusterFlags } from "./cluster-flags.ts";
 
-/** Reads a line from the standard input. A terminal shows the prompt, but not what is typed. */
+/** Reads a line at a terminal, which shows the prompt, but not what is typed. */
 const readLine = (prompt: string): Promise<string> =>
   new Promise((resolve) => {
-    const terminal = process.stdin.isTTY === true;
     const output = new Writable({ write: (_bytes, _encoding, done) => done() });
-    const lines = createInterface({ input: process.stdin, output, terminal });
-    if (terminal) process.stderr.write(prompt);
+    const lines = createInterface({ input: process.stdin, output, terminal: true });
+    process.stderr.write(prompt);
     lines.once("line", (line) => {
       resolve(line);
       lines.close();
@@ -23,14 +24,29 @@ const readLine = (prompt: string): Promise<string> =>
       process.kill(process.pid, "SIGINT");
     });
     lines.once("close", () => {
-      if (terminal) process.stderr.write("\n");
+      process.stderr.write("\n");
       resolve("");
     });
   });
 
+/** Decoded like `--password-file`, so that one file can both set a password and log in with it. */
+const firstPipedLine = async (): Promise<string> => {
+  const decode = pieceDecoder();
+  let text = "";
+  try {
+    for await (const piece of process.stdin) {
+      text += decode(piece, false);
+      if (/[\r\n]/.test(text)) return text.split(/[\r\n]/)[0]!;
+    }
+    return text + decode(new Uint8Array(), true);
+  } catch (error) {
+    throw usage(`the standard input cannot be read: ${(error as Error).message}`);
+  }
+};
+
 const firstLineOf = (path: string): string => {
   try {
-    return readFileSync(path, "utf8").split(/\r?\n/)[0]!;
+    return decodeText(readFileSync(path)).split(/\r?\n/)[0]!;
   } catch (error) {
     throw usage(`--password-file ${path} cannot be read: ${(error as Error).message}`);
   }
@@ -53,9 +69,10 @@ export const loginOf = async ({ user, passwordFile }: ClusterFlags): Promise<Log
 
 /** Asks twice at a terminal, and otherwise takes the first line of the standard input. @throws CliError. */
 export const readNewPassword = async (user: string): Promise<string> => {
-  const password = await readLine(`New password of ${user}: `);
+  const isTerminal = process.stdin.isTTY === true;
+  const password = isTerminal ? await readLine(`New password of ${user}: `) : await firstPipedLine();
   if (password === "") throw usage("the new password is empty: type it, or write it to the standard input");
-  if (process.stdin.isTTY === true && (await readLine("Repeat it: ")) !== password)
+  if (isTerminal && (await readLine("Repeat it: ")) !== password)
     throw usage("the passwords differ; nothing was changed");
   return password;
 };

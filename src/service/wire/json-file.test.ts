@@ -24,8 +24,6 @@ describe("a JSON file that people write", () => {
     ["UTF-8 with a byte-order mark", Buffer.from(`\ufeff${text}`)],
     ["UTF-16 LE with a byte-order mark", Buffer.from(`\ufeff${text}`, "utf16le")],
     ["UTF-16 BE with a byte-order mark", bigEndian(`\ufeff${text}`)],
-    ["UTF-16 LE", Buffer.from(text, "utf16le")],
-    ["UTF-16 BE", bigEndian(text)],
   ])("a JSON file is read as %s", (_, bytes) => expect(read(bytes)).toEqual(value));
 
   it.each([
@@ -63,7 +61,11 @@ describe("a JSON file that people write", () => {
   it("a JSON file is refused in a legacy code page, with the location of the first invalid byte", () => {
     const legacy = Buffer.concat([Buffer.from('{\n  "a": "\ufffd b'), Buffer.from([0xfc]), Buffer.from('cher"\n}')]);
     expect(() => read(legacy)).toThrow(
-      "line 2, column 12: the file is not valid UTF-8. Save it with the encoding UTF-8.",
+      "replica.json cannot be read: it is not valid UTF-8 (line 2, column 12). Save it with the encoding UTF-8.",
     );
+  });
+
+  it("a JSON file in UTF-16 is refused without a byte order mark", () => {
+    expect(() => read(bigEndian('{ "a": 1 }'))).toThrow("UTF-16 without a byte order mark. Save it with");
   });
 });

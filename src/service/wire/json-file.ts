@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
+import { decodeText } from "../../model/plain/text-encoding.ts";
 import { ConfigurationError } from "./configuration-error.ts";
 
 type Parser = typeof import("jsonc-parser");
@@ -10,31 +11,11 @@ const placeOf = (text: string, offset: number): string => {
   return `line ${lines.length}, column ${lines.at(-1)!.length + 1}`;
 };
 
-/** UTF-16 is recognised by its byte order mark, or by the zero byte next to its first character. */
-const encodingOf = ([first, second]: Uint8Array): string => {
-  if ((first === 0xff && second === 0xfe) || second === 0) return "utf-16le";
-  return (first === 0xfe && second === 0xff) || first === 0 ? "utf-16be" : "utf-8";
-};
-
-/** The first character that is not valid UTF-8. Skips replacement characters that are in the file itself. */
-const firstInvalid = (bytes: Uint8Array, text: string): number => {
-  let at = text.indexOf("\ufffd");
-  while (at >= 0 && bytes[Buffer.byteLength(text.slice(0, at))] === 0xef) at = text.indexOf("\ufffd", at + 1);
-  return Math.max(at, 0);
-};
-
-/** Decodes a text file as editors on any system save it. */
 const decode = (file: string, bytes: Uint8Array): string => {
-  const encoding = encodingOf(bytes);
   try {
-    return new TextDecoder(encoding, { fatal: true }).decode(bytes);
+    return decodeText(bytes);
   } catch (cause) {
-    const text = new TextDecoder(encoding).decode(bytes);
-    const place = encoding === "utf-8" ? `, ${placeOf(text, firstInvalid(bytes, text))}` : "";
-    throw new ConfigurationError(
-      `${file}${place}: the file is not valid ${encoding.toUpperCase()}. Save it with the encoding UTF-8.`,
-      { cause },
-    );
+    throw new ConfigurationError(`${file} cannot be read: ${(cause as Error).message}.`, { cause });
   }
 };
 
@@ -83,7 +64,7 @@ const faultIn = (text: string): string => {
 };
 
 /**
- * Reads a JSON file written by people: UTF-8 or UTF-16, with or without a byte order mark.
+ * Reads a JSON file written by people.
  *
  * @throws ConfigurationError that names the file, the position and the mistake.
  */

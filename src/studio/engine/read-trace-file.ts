@@ -1,4 +1,5 @@
 import type { Trace } from "../../model/index.ts";
+import { pieceDecoder } from "../../model/plain/text-encoding.ts";
 import { TRACE_LINE_LENGTH_MAX, TraceReader } from "../../tools/trace/index.ts";
 import { renumbered } from "../../tools/trace/view/renumbered.ts";
 
@@ -8,23 +9,15 @@ const eventsMax = 2_000_000;
 const processesMax = 200;
 const remedy = "Open its first lines instead: every beginning of a trace is a trace.";
 
-const encodingOf = async (file: Blob): Promise<string> => {
-  const [first, second] = new Uint8Array(await file.slice(0, 2).arrayBuffer());
-  if (first === 0xff && second === 0xfe) return "utf-16le";
-  return first === 0xfe && second === 0xff ? "utf-16be" : "utf-8";
-};
-
 const read = async (file: Blob): Promise<Trace> => {
   if (file.size > bytesMax) throw new Error(`it is larger than ${bytesMax / 1e6} MB. ${remedy}`);
-  const chunks = file
-    .stream()
-    .pipeThrough(new TextDecoderStream(await encodingOf(file)))
-    .getReader();
+  const chunks = file.stream().getReader();
+  const decode = pieceDecoder();
   const reader = new TraceReader();
   let rest = "";
   let events = -1;
   for (let chunk = await chunks.read(); !chunk.done; chunk = await chunks.read()) {
-    const lines = chunk.value.split("\n");
+    const lines = decode(chunk.value, false).split("\n");
     lines[0] = rest + lines[0];
     rest = lines.pop()!;
     for (const line of lines) reader.push(line);
@@ -32,7 +25,7 @@ const read = async (file: Blob): Promise<Trace> => {
     if (events > eventsMax) throw new Error(`it has more than ${eventsMax.toLocaleString("en")} events. ${remedy}`);
     if (rest.length > TRACE_LINE_LENGTH_MAX) throw new Error(`line ${events + 2} is too long for a trace file.`);
   }
-  reader.push(rest);
+  reader.push(rest + decode(new Uint8Array(), true));
   const trace = reader.end();
   const { nodes } = trace.header;
   if (nodes.length > processesMax)

@@ -180,10 +180,11 @@ describe("quorate check", () => {
     const clients = [0, 1, 2].map((client) =>
       file(`client-${client}.jsonl`, ...inversion.filter((line) => line.includes(`"process":${client}`))),
     );
+    const bare16 = bytes("bare16.jsonl", Buffer.from(text, "utf16le"));
     for (const args of [
       [bytes("h.jsonl.gz", gzipSync(text))],
       [bytes("h16.jsonl", Buffer.from(`\ufeff${text}`, "utf16le"))],
-      [bytes("bare16.jsonl", Buffer.from(text, "utf16le"))],
+      [bare16, "--encoding", "utf-16le"],
       [latin, "--encoding", "windows-1252"],
       [run],
       clients,
@@ -193,7 +194,9 @@ describe("quorate check", () => {
       expect(stdout).toContain("violated");
     }
     const refusals: readonly (readonly [readonly string[], RegExp])[] = [
-      [[latin], /latin\.jsonl, line 1: this text is not UTF-8.*--encoding windows-1252/],
+      [[latin], /latin\.jsonl cannot be read: it is not valid UTF-8 \(line 1, .*--encoding, such as windows-1252/],
+      [[bare16], /bare16\.jsonl cannot be read: it is not valid UTF-8.*--encoding.*utf-16le/],
+      [[bytes("ascii16.jsonl", Buffer.from("{}", "utf16le"))], /UTF-16 without a byte order mark.*--encoding/],
       [[latin, "--encoding", "klingon"], /there is no encoding "klingon"/],
       [[bytes("cut.gz", gzipSync(text).subarray(0, 40))], /cut\.gz cannot be decompressed, it is truncated/],
       [[bytes("h.zip", Buffer.from("PK\u0003\u0004"))], /h\.zip is a zip archive: unpack it first/],

@@ -1,6 +1,7 @@
 import { createPrivateKey, type KeyObject, X509Certificate } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import type { NodeId } from "../../../model/index.ts";
+import { decodeText, TextEncodingError } from "../../../model/plain/text-encoding.ts";
 import { CertificateError } from "../errors.ts";
 import type { Security } from "../node-host-options.ts";
 import { authoritiesIn, issuerOf, trustAnchorsIn } from "./authorities.ts";
@@ -17,15 +18,12 @@ export interface Credentials {
   readonly expiresAtMs: number;
 }
 
-/** Converts UTF-16, which PowerShell writes when it redirects output to a file, to UTF-8. */
-const withoutUtf16 = (bytes: Buffer): Buffer =>
-  bytes[0] === 0xff && bytes[1] === 0xfe ? Buffer.from(bytes.toString("utf16le"), "utf8") : bytes;
-
 const read = async (what: string, path: string): Promise<Buffer> => {
   try {
-    return withoutUtf16(await readFile(path));
+    return Buffer.from(decodeText(await readFile(path)));
   } catch (cause) {
-    throw new CertificateError(`cannot read the ${what} ${path}: ${(cause as Error).message}`, { cause });
+    const format = cause instanceof TextEncodingError ? ", in the format PEM" : "";
+    throw new CertificateError(`cannot read the ${what} ${path}: ${(cause as Error).message}${format}`, { cause });
   }
 };
 

@@ -43,7 +43,7 @@ const windows = solved.replaceAll("\n", "\r\n");
 it.each([
   ["UTF-8 with a byte order mark", Buffer.from(`\ufeff${windows}`)],
   ["UTF-16", Buffer.from(`\ufeff${windows}`, "utf16le")],
-  ["big-endian UTF-16 without a mark", Buffer.from(windows, "utf16le").swap16()],
+  ["big-endian UTF-16", Buffer.from(`\ufeff${windows}`, "utf16le").swap16()],
 ])("a hand-in in %s becomes the exercise's file, whatever its name", async (_encoding, bytes) => {
   const files = fileSetOf();
   await files.open([new File([bytes], "Ada's answer (2).txt")]);

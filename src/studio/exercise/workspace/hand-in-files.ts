@@ -2,7 +2,7 @@
 import { strToU8, type UnzipFileInfo, unzipSync, zipSync } from "fflate";
 import { handInCharactersMax, handInFilesMax } from "../../../course/lab/exercises/hand-in-imports.ts";
 import { declaredExercise } from "../../../course/textbook/exercise.setup.ts";
-import { shownEncoding } from "../../../model/plain/text-encoding.ts";
+import { decodeText } from "../../../model/plain/text-encoding.ts";
 import { type Assignment, type Files, handInNames, mainFileOf } from "./assignment.ts";
 
 /** The file to download: the exercise's file, or a zip archive with one folder if the hand-in has several files. */
@@ -52,8 +52,16 @@ const unzipped = (name: string, archive: Uint8Array): readonly (readonly [string
 const contentsOf = async (file: File): Promise<readonly (readonly [string, Uint8Array])[]> =>
   /\.zip$/i.test(file.name) ? unzipped(file.name, await bytesOf(file)) : [[file.name, await bytesOf(file)]];
 
+const decoded = (name: string, bytes: Uint8Array): string => {
+  try {
+    return decodeText(bytes);
+  } catch (thrown) {
+    throw new Error(`${name} is not a text file: ${(thrown as Error).message}, or open the .ts files of a hand-in.`);
+  }
+};
+
 const textOf = (name: string, bytes: Uint8Array): string => {
-  const text = new TextDecoder(shownEncoding(bytes) ?? "utf-8").decode(bytes);
+  const text = decoded(name, bytes);
   if (/[^\P{Cc}\s]/u.test(text))
     throw new Error(`${name} is not a text file. Open the .ts files of a hand-in, or their zip archive.`);
   return text.replace(/\r\n?/g, "\n");

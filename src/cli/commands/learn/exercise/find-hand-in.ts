@@ -5,6 +5,7 @@ import { courseExercise } from "../../../../course/lab/exercises/index.ts";
 import { declaredExercise, type Exercise } from "../../../../course/textbook/exercise.setup.ts";
 import { quoteBack } from "../../../../model/text/nearest.ts";
 import { errorText } from "../../../../service/host/error-text.ts";
+import { CliError } from "../../../../tools/errors/cli-error.ts";
 import { isModulePath } from "../../../../tools/user-files/module-path.ts";
 import { type Assembly, assemble } from "./assemble-hand-in.ts";
 import {
@@ -79,7 +80,7 @@ interface Found {
 
 const handInsAmong = (files: readonly StudentFile[], wanted: Exercise | undefined): readonly Found[] =>
   files.flatMap((main) => {
-    const entry = isArchive(main.path) ? undefined : entryOfFile(main.path, main, wanted);
+    const entry = isArchive(main.path) || !main.mayBeHandIn() ? undefined : entryOfFile(main.path, main, wanted);
     const isHandIn = entry?.kind === "hand-in" && !definesExercise.test(main.read()!);
     return isHandIn ? [{ main, exercise: entry.exercise }] : [];
   });
@@ -236,6 +237,7 @@ export const findHandIn = async (
     return await entryOfPath(path, wanted, named, uploads);
   } catch (thrown) {
     if (thrown instanceof SubmissionError) return undecided(path, thrown.message);
+    if (thrown instanceof CliError) return refused(path, thrown.message);
     return refused(path, `it cannot be read: ${errorText(thrown)}`);
   }
 };

@@ -2,7 +2,13 @@
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { type UnzipFileInfo, unzipSync } from "fflate";
-import { decodeHandIn, handInBytesMax, handInText } from "../../../../course/hand-ins/hand-in-text.ts";
+import {
+  decodeHandIn,
+  handInBytesMax,
+  handInText,
+  mayBeHandIn,
+  mayStateExercise,
+} from "../../../../course/hand-ins/hand-in-text.ts";
 import { renamedAmong, uploaderOf } from "./upload-names.ts";
 
 export interface StudentFile {
@@ -11,7 +17,8 @@ export interface StudentFile {
   readonly isOnDisk: boolean;
   /** Whether a platform has surely named it after its student. */
   readonly isRenamed?: boolean;
-  /** Undefined if the file is too large for a hand-in. */
+  readonly mayBeHandIn: () => boolean;
+  /** Undefined if the file is too large for a hand-in. Throws if it is not text. */
   readonly read: () => string | undefined;
 }
 
@@ -40,6 +47,7 @@ export const fileOnDisk = (path: string, isRenamed = false): StudentFile => ({
   path,
   isOnDisk: true,
   isRenamed,
+  mayBeHandIn: () => mayBeHandIn(path),
   read: () => (statSync(path).size > handInBytesMax ? undefined : handInText(path)),
 });
 
@@ -120,7 +128,8 @@ const filesInArchive = ({ path, isOnDisk }: StudentFile): readonly StudentFile[]
     return names.sort().map((name) => ({
       path: join(path, ...partsOfName(name)),
       isOnDisk: false,
-      read: () => (contents.has(name) ? decodeHandIn(contents.get(name)!) : undefined),
+      mayBeHandIn: () => contents.has(name) && mayStateExercise(contents.get(name)!),
+      read: () => (contents.has(name) ? decodeHandIn(name, contents.get(name)!) : undefined),
     }));
   } catch (thrown) {
     if (thrown instanceof SubmissionError) throw thrown;

@@ -4,7 +4,7 @@ import { basename } from "node:path";
 import { fileURLToPath } from "node:url";
 import { runInNewContext } from "node:vm";
 import type { Plugin } from "esbuild";
-import { handInText } from "../../../../course/hand-ins/hand-in-text.ts";
+import { handInText, mayBeHandIn } from "../../../../course/hand-ins/hand-in-text.ts";
 import { loadExercise } from "../../../../course/hand-ins/load-exercise.ts";
 import { exercises } from "../../../../course/lab/exercises/index.ts";
 import { languageOf } from "../../../../course/lab/exercises/language.ts";
@@ -40,7 +40,7 @@ const loadOwn = async (path: string): Promise<OwnExercise> => {
     const text = handInText(input).replace(/`(?:[^`\\]|\\.)*`/gs, "");
     return input !== realpathSync(path) && declaredExercise(text) !== undefined;
   };
-  const solution = inputs.find(isSolution);
+  const solution = inputs.filter(mayBeHandIn).find(isSolution);
   if (solution !== undefined)
     throw usage(
       `${path} imports the solution ${basename(solution)}, which students could read: remove that import, or else its line \`export const exercise\`.`,

@@ -1,4 +1,5 @@
 // Runs a lecturer's lesson files. The page gets the steps as data, and code only for a playground.
+
 import { readFileSync, statSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { entryOf } from "../../../../course/lab/syllabus/glossary.ts";
@@ -6,6 +7,7 @@ import { outlineOf } from "../../../../course/lab/syllabus/lesson-outline.ts";
 import { textOf } from "../../../../course/lab/syllabus/lesson-text.ts";
 import { lessons } from "../../../../course/lab/syllabus/lessons.ts";
 import { type OwnLesson, playgroundOf, showGame, showSteps } from "../../../../course/lab/syllabus/show-lesson.ts";
+import { decodeText } from "../../../../model/plain/text-encoding.ts";
 import { usage } from "../../../../tools/errors/cli-error.ts";
 import type { Lesson } from "../../../../tools/lesson-engine/index.ts";
 import { checkPlayground } from "../../../../tools/lesson-engine/playground/check-playground.ts";
@@ -49,9 +51,11 @@ const sourceBeside = (path: string) => (file: string) => {
     throw new UsageError(
       `a handler names ${file}, which is not a file of at most 1 MB: write its path from the lesson's folder`,
     );
-  return readFileSync(full, "utf8")
-    .replace(/^\uFEFF/, "")
-    .replaceAll("\r\n", "\n");
+  try {
+    return decodeText(readFileSync(full)).replaceAll("\r\n", "\n");
+  } catch (thrown) {
+    throw new UsageError(`a handler names ${file}, which cannot be read: ${(thrown as Error).message}`);
+  }
 };
 
 /** Turns whatever `work` throws into a usage error that names the file, and the line if its code threw. */

@@ -36,5 +36,6 @@ it.each([
   ["a changed value", text.replace("value 17", "value  17"), /damaged/],
   ["a missing line", text.replace(/.*value 17".*\n/, ""), /damaged/],
   ["a line after its end", `${text}{"key":"a","value":""}\n`, /damaged/],
+  ["UTF-16 without a byte order mark", Buffer.from(text, "utf16le"), /encoding UTF-8/],
   ["half of its lines", text.slice(0, text.length / 2), /incomplete/],
 ])("a backup with %s is refused", (_how, content, error) => expect(entriesIn(content)).rejects.toThrow(error));

@@ -243,7 +243,7 @@ const withReadingOptions = (command: Command): Command =>
       functionsOption,
     )
     .option("--ignore-fields <NAME,…>", "irrelevant fields, which are then not read", fieldsOption)
-    .option("--encoding <NAME>", "the text encoding (default: UTF-8, or UTF-16 if detected)")
+    .option("--encoding <NAME>", "the encoding of a file without a byte order mark (default: UTF-8)")
     .addOption(
       new Option("--order <BY>", "how events are ordered (default: by line in one file, by time in several)").choices([
         "lines",

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import type { SourceFile } from "../../../../tools/checkers/index.ts";
 import { usage } from "../../../../tools/errors/cli-error.ts";
-import { decodeText } from "./decode-text.ts";
+import { historyText } from "./history-text.ts";
 
 const reasons: { readonly [code: string]: string } = {
   ENOENT: "there is no such file",
@@ -65,5 +65,7 @@ export const readHistoryTexts = (
 ): readonly SourceFile[] =>
   paths.map((path) => ({
     name: nameOf(path),
-    text: reading(path, (name) => decodeText(name, path === "-" ? stdin : readFileSync(historyFileOf(path)), encoding)),
+    text: reading(path, (name) =>
+      historyText(name, path === "-" ? stdin : readFileSync(historyFileOf(path)), encoding),
+    ),
   }));

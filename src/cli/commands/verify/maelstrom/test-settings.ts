@@ -3,6 +3,7 @@ import { existsSync, readFileSync, statSync } from "node:fs";
 import { resolve } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import type { Command } from "commander";
+import { decodeText } from "../../../../model/plain/text-encoding.ts";
 import { quoteBack } from "../../../../model/text/nearest.ts";
 import { errorText } from "../../../../service/host/error-text.ts";
 import { findProgram, programAt } from "../../../../tools/child-processes/find-program.ts";
@@ -37,7 +38,7 @@ export const flagsOf = (command: Command): TestFlags => {
 
 const namesInFile = (path: string): readonly string[] => {
   try {
-    return readFileSync(path, "utf8").match(/\S+/g) ?? [];
+    return decodeText(readFileSync(path)).match(/\S+/g) ?? [];
   } catch (thrown) {
     throw usage(`${path} cannot be read: ${errorText(thrown)}. Give a file with the name of a node on each line.`);
   }

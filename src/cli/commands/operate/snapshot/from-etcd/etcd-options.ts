@@ -1,6 +1,8 @@
 // The options of `quorate snapshot from-etcd`. Their names and environment variables are those of etcdctl.
+
 import { readFileSync } from "node:fs";
 import { type ConnectionOptions, createSecureContext } from "node:tls";
+import { decodeText } from "../../../../../model/plain/text-encoding.ts";
 import { errorText } from "../../../../../service/host/error-text.ts";
 import { trustAnchorsIn } from "../../../../../service/host/tls/authorities.ts";
 import { usage } from "../../../../../tools/errors/cli-error.ts";
@@ -38,7 +40,7 @@ const urlOf = (endpoint: string, hasTls: boolean): string => {
 
 const contentOf = (path: string): Buffer => {
   try {
-    return readFileSync(path);
+    return Buffer.from(decodeText(readFileSync(path)));
   } catch (error) {
     throw usage(`${path} cannot be read: ${errorText(error)}`);
   }
