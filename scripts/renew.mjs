@@ -10,7 +10,6 @@ const storedSettings = { file: "src/course/lab/every-scenario.test.ts", pattern:
 
 const steps = [
   { name: "refutations", run: () => node("--import", "tsx", "scripts/find-refutations.ts") },
-  { name: "pages", run: () => node("--import", "tsx", "scripts/docs/write-lab.ts") },
   { name: "settings", run: () => runTests({ picks: [storedSettings], options: { update: true } }) },
   { name: "api", run: () => build() && node("scripts/gates/api.mjs") },
   { name: "costs", run: () => unmeasuredFiles().length === 0 || node("scripts/test-measure.mjs") },

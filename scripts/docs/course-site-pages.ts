@@ -5,6 +5,7 @@ import { textOf } from "../../src/course/lab/syllabus/lesson-text.ts";
 import { lessons } from "../../src/course/lab/syllabus/lessons.ts";
 import type { Exercise } from "../../src/course/textbook/exercise.setup.ts";
 import type { Lesson } from "../../src/tools/lesson-engine/index.ts";
+import { coursePage } from "./course-page.ts";
 
 const plain = (text: string): string => text.replace(/[\\`*_[\]<>|]/g, "\\$&");
 
@@ -25,6 +26,7 @@ const exercisePage = (exercise: Exercise): string => {
 };
 
 export const courseSitePages = (): readonly (readonly [path: string, text: string])[] => [
+  coursePage(),
   ...lessons.map((lesson) => [`lessons/${lesson.id}.md`, lessonPage(lesson)] as const),
   ...exercises.map((exercise) => [`exercises/${exercise.name}.md`, exercisePage(exercise)] as const),
 ];

@@ -1,5 +1,5 @@
 // `npm run mutate`: measures the checks with mechanical changes of protocols or hand-ins.
-// docs/internals/mutants.md has the method.
+// README.md has the method.
 import { join } from "node:path";
 import { exitCodeOfSignal, stopSignals } from "../../src/cli/process/signals.ts";
 import { BaselineError } from "./baseline.ts";

@@ -91,8 +91,8 @@ const sections = [
   { text: "API", holds: /^api\/([^/]+|[^/]+\/index\.md)$/, order: ["index", "quorate"] },
   {
     text: "Internals",
-    holds: /^(docs\/internals\/.*|ARCHITECTURE\.md|CONTRIBUTING\.md|(bench|src)\/(?!course\/textbook\/).*README\.md)$/,
-    order: ["ARCHITECTURE", "CONTRIBUTING", "chaos", "mutants", "README"],
+    holds: /^(ARCHITECTURE\.md|CONTRIBUTING\.md|(bench|scripts|src|test)\/(?!course\/textbook\/).*README\.md)$/,
+    order: ["ARCHITECTURE", "CONTRIBUTING", "README"],
   },
 ];
 

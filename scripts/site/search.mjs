@@ -45,7 +45,7 @@ function searchedHtml(text, env, markdown) {
 const boostDocument = (id) => {
   if (/\/glossary\./.test(id)) return 2;
   if (/\/lessons\//.test(id)) return 1.3;
-  if (/\/api\/client\.|\/(src|internals|bench)\/|\/(ARCHITECTURE|CONTRIBUTING)\./.test(id)) return 0.5;
+  if (/\/api\/client\.|\/(src|scripts|test|bench)\/|\/(ARCHITECTURE|CONTRIBUTING)\./.test(id)) return 0.5;
   return /\/(api|scenarios|known-bugs|matrix|CHANGELOG)[/.]/.test(id) ? 0.2 : 1;
 };
 

@@ -18,9 +18,7 @@ const node = (...args) =>
 
 function writtenPages() {
   const inRoot = readdirSync(root).filter((name) => name.endsWith(".md"));
-  // A clone may still have what TypeDoc wrote into docs/api for release 0.3.
-  const inDocs = markdownIn(root, "docs").filter((path) => !path.startsWith("docs/api/"));
-  const paths = [...inDocs, ...inRoot, ...markdownIn(root, "src")];
+  const paths = [...markdownIn(root, "docs"), ...inRoot, ...markdownIn(root, "src")];
   return read(root, paths).map(([path, text]) => [path, withStudioLinks(path, text)]);
 }
 

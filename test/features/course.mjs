@@ -301,7 +301,7 @@ export const course = {
       "test/e2e/cli/transcripts.slow.test.ts: the transcript of lab",
       "src/course/search/find-in-course.test.ts",
     ],
-    refuses: "test/repository/lab-pages.test.ts: the check detects a missing scenario",
+    refuses: "src/course/search/find-in-course.test.ts: finds nothing for query",
   },
   "quorate play": {
     sources: ["src/cli/commands/learn/play", "src/course/service-scenarios/raft/scripted/"],

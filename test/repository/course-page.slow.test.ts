@@ -1,4 +1,3 @@
-import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { commandOf, coursePage } from "../../scripts/docs/course-page.ts";
 import { bugOf } from "../../src/course/lab/catalog/bugs.ts";
@@ -12,7 +11,7 @@ import { quorateHere } from "../e2e/cli/command.ts";
 import { readCommand } from "../support/read-command.ts";
 import { runsOf } from "../support/scale.ts";
 
-const page = readFileSync(new URL("../../docs/learn/course.md", import.meta.url), "utf8");
+const [, page] = coursePage();
 const commands = [...page.matchAll(/`npx quorate (\w+ [^`]+|models)`/g)].map(([, command]) => command!);
 
 /** Computes the verdicts of a `run` command with the shared search driver, without shrinking. */
@@ -63,18 +62,14 @@ const expectSuccess = async (command: string): Promise<void> => {
 };
 
 describe("docs/learn/course.md", () => {
-  it("the page is up to date (regenerate it with npm run renew)", () => {
-    expect(page).toBe(coursePage());
-  });
-
   it("names every concept, and says which are missing", () => {
     const concepts = course.flatMap((chapter) => chapter.concepts);
     expect(concepts.filter(({ name }) => !page.includes(`\n| ${name} | `))).toEqual([]);
-    expect(commands.length + page.split("not in the lab yet").length - 1).toBe(allLessons.length + concepts.length + 1);
+    expect(commands.length + page.split("not in the lab yet").length - 1).toBe(concepts.length + 2);
   });
 
-  it("leads with the command of each lesson", () => {
-    expect(commands.slice(0, allLessons.length)).toEqual(allLessons.map(({ id }) => `studio lesson/${id}`));
+  it("links to each lesson", () => {
+    expect(page.match(/(?<=studio\/#lesson\/)[\w-]+/g)).toEqual(allLessons.map(({ id }) => id));
   });
 
   // `models` runs in course/minimum-models.slow.test.ts.

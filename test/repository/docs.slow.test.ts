@@ -9,7 +9,8 @@ const pagesIn = (folder: string): string[] =>
 const pages = [
   ...pagesIn(""),
   ...pagesIn("docs/"),
-  ...["learn", "verify", "store", "reference", "internals"].flatMap((name) => pagesIn(`docs/${name}/`)),
+  ...["learn", "verify", "store", "reference"].flatMap((name) => pagesIn(`docs/${name}/`)),
+  ...["scripts/mutate/", "test/chaos/", "src/course/service-scenarios/raft/scripted/"].flatMap(pagesIn),
 ];
 
 describe("the code blocks of the documentation", () => {

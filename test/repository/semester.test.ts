@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { withStudioLinks } from "../../scripts/site/studio-links.mjs";
 import { exercises } from "../../src/course/lab/exercises/index.ts";
+import { lessons } from "../../src/course/lab/syllabus/lessons.ts";
 
 const read = (path: string): string => readFileSync(new URL(`../../${path}`, import.meta.url), "utf8");
 
@@ -9,8 +10,7 @@ const namesIn = (cell = ""): readonly string[] => cell.match(/(?<=`)[a-z\d-]+(?=
 
 const plan = read("docs/learn/semester.md");
 
-// Another test keeps that page equal to the lessons, which take long to load.
-const lessonIds = read("docs/learn/course.md").match(/(?<=^\| \d+ \|.*studio lesson\/)[a-z\d-]+/gm);
+const lessonIds = lessons.map(({ id }) => id);
 
 const weeks = plan
   .match(/^\| \d+ \|.*/gm)!

@@ -1,5 +1,5 @@
 // `npm run chaos`: injects faults into replica processes under load, and checks the clients' history. See
-// docs/internals/chaos.md.
+// test/chaos/README.md.
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

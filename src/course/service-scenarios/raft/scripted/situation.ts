@@ -15,6 +15,6 @@ export interface Situation {
   readonly fault?: Fault;
   /** The safety properties that the script is expected to violate. */
   readonly breaks?: readonly string[];
-  /** The script. docs/reference/scripted-raft.md lists the lines that it may contain. */
+  /** The script. README.md lists the lines that it may contain. */
   readonly play: string;
 }

@@ -105,8 +105,8 @@ describe("a script detects a known bug", () => {
   });
 });
 
-describe("docs/reference/scripted-raft.md", () => {
-  const page = readFileSync(new URL("../../../../../docs/reference/scripted-raft.md", import.meta.url), "utf8");
+describe("README.md", () => {
+  const page = readFileSync(new URL("README.md", import.meta.url), "utf8");
 
   it("the reference page lists every script, every lesson and the syntax of every script command", () => {
     const rows = [
