@@ -231,7 +231,7 @@ const operatorRows: readonly Row[] = [
     ([kind, fields]): Row => ({
       name: kind,
       needs: kind === "status" ? [] : ["operator"],
-      native: { message: { kind, id: 1, ...fields } },
+      native: { message: { kind, id: 1, acceptsUnknown: true, ...fields } },
     }),
   ),
   ...(

@@ -114,8 +114,10 @@ export class OperatorRequests {
     if (!this.#replica.acceptsOperations)
       return this.#respond(connection, { kind: "failed", id: request.id, why: notOfferedByPbft, leader: null });
     // Such a client would take an unknown outcome for a request without effect.
-    if (request.acceptsUnknown !== true)
+    if (request.acceptsUnknown !== true) {
+      this.#log.onOperated(actionOf(request), clientTooOld, sender);
       return this.#respond(connection, { kind: "failed", id: request.id, why: clientTooOld, leader: null });
+    }
     if (principal === undefined) return this.#operate(pending, request, sender);
     void this.#questions.ask(mayOperate, principal, "linearizable").then((result) => {
       if (result?.kind === "access") return this.#operate(pending, request, sender);
