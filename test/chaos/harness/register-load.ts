@@ -1,7 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { KeyValueAnswer, KeyValueOperation } from "quorate/machines";
-import { type CommandError, KeyValueClient } from "#internals";
-import { bytesOf } from "../../../src/service/store/index.ts";
+import { bytesOf, type CommandError, KeyValueClient } from "#internals";
 import type { HistoryRecorder, Input, Outcome } from "./history-recorder.ts";
 import type { Random } from "./random.ts";
 import { openReleased } from "./released-client.ts";

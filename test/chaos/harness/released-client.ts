@@ -3,8 +3,7 @@ import { mkdtempSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
-import type { KeyValueClient } from "#internals";
-import { oldestRelease } from "../../../src/service/host/transport/upgrade-window.ts";
+import { type KeyValueClient, oldestRelease } from "#internals";
 
 /** Opens a client of the previous release. Its errors are not instances of the current error classes. */
 export const openReleased: typeof KeyValueClient.open = async (options) => {

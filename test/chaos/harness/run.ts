@@ -1,7 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { type CoordinationVerdict, checkCoordination } from "quorate/check";
-import { KeyValueClient, QueryError } from "#internals";
-import { bytesOf } from "../../../src/service/store/index.ts";
+import { bytesOf, KeyValueClient, QueryError } from "#internals";
 import { Cluster } from "./cluster.ts";
 import { startCoordination } from "./coordination.ts";
 import { CoordinationLoad } from "./coordination-load.ts";
