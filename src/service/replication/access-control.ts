@@ -22,7 +22,7 @@ export const isAccessRefusal = (why: unknown): why is AccessRefusal =>
 
 /**
  * Guards a state machine. A replica calls it before `apply` and `query`, with the sender of the request. The principal is
- * undefined if an older release accepted the request. Like `apply`, every method must be deterministic.
+ * undefined if the request was logged without one. Like `apply`, every method must be deterministic.
  */
 export interface AccessControl<State, Command, Answer, Query, Result> {
   /**

@@ -5,6 +5,7 @@ import { keyValueMachine } from "../store/kv/key-value-machine.ts";
 import { machineHost } from "./apply/machine-host.ts";
 import type { Entry } from "./entry.ts";
 import { replicatedService } from "./replicated-service.ts";
+import { idOffsetMin } from "./timeline.ts";
 
 const quota = { small: 1_000, large: 100_000 };
 
@@ -15,7 +16,16 @@ const processOf = (program: Program) => {
     if (output.kind === "answer") indications.push([output.name, ...output.args]);
   });
   const nothing = (): undefined => undefined;
-  const host = { write: nothing, arm: nothing, disarm: nothing, wantSettled: nothing, clock: () => 0, mark: nothing };
+  const zero = (): number => 0;
+  const host = {
+    write: nothing,
+    arm: nothing,
+    disarm: nothing,
+    wantSettled: nothing,
+    clock: zero,
+    random: zero,
+    mark: nothing,
+  };
   const process = new NodeMachine(program, host as unknown as NodeHost, {
     self: 0,
     nodes: [0],
@@ -49,7 +59,7 @@ const logOf = (storeBytesMax: number, puts: number): Entry[] => {
   send({ kind: "open", token: 1 });
   for (let first = 0; first < puts; first++) {
     const commands = encode([{ kind: "put", key: `${first}`, value: new Uint8Array(100) }]);
-    send({ kind: "execute", run: { session: 1, doneBelow: first, first, count: 1, commands } });
+    send({ kind: "execute", run: { session: idOffsetMin + 2, doneBelow: first, first, count: 1, commands } });
   }
   return log;
 };
@@ -81,7 +91,7 @@ describe("replicas of the key-value store with different quotas", () => {
     }
   });
 
-  it("a replica applies its own quota to entries of an older release, which record no quota", () => {
+  it("a replica applies its own quota to entries that record no quota", () => {
     const log = logOf(quota.large, 20).map(({ setting: _, ...older }: Entry & { setting?: number }) => older as Entry);
     expect([quota.small, quota.large].map((own) => refusals(replay(own, log)))).toEqual([16, 0]);
   });

@@ -25,7 +25,7 @@ export interface CommandRun {
   readonly count: number;
   /** The encoded array of commands. */
   readonly commands: Uint8Array;
-  /** Added by the leader, never by a client. Older releases ignore it. */
+  /** Added by the leader, never by a client. */
   readonly principal?: Principal;
 }
 
@@ -38,7 +38,7 @@ export type Entry =
       readonly kind: "execute";
       readonly timeMs: number;
       readonly runs: readonly CommandRun[];
-      /** The leader's `setting`. Absent if the state machine has none, or if an older release wrote the entry. */
+      /** The leader's `setting`. Absent if the leader logged none. */
       readonly setting?: number;
     }
   /** Ends a session. If a principal is given, the session must belong to it. An eviction has no principal. */
@@ -67,8 +67,8 @@ export const hashCostsFeature = "hash costs";
 /** The feature that lets snapshots refer to files. */
 const checkpointsFeature = "checkpoints";
 
-/** The feature with which replicas tell each other about their disk space, and free more of it when it is full. */
-export const spaceReportsFeature = "space reports";
+/** The feature with which a checkpoint may lack the tombstones of a compacted revision. */
+const spaceReportsFeature = "space reports";
 
 /**
  * Announced by a replica whose state machine keeps its data in files. Unlike other features, this depends on the state

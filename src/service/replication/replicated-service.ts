@@ -44,7 +44,7 @@ export interface ServiceOptions {
   /** Log entries between two hashes of the state. The default is 1,024. */
   readonly hashEvery?: number;
   readonly replica?: Partial<
-    Omit<ReplicaOptions, "rules" | "commandsMax" | "setting" | "policy" | "usesReserve" | "isKeepAlive">
+    Omit<ReplicaOptions, "rules" | "commandsMax" | "setting" | "policy" | "usesReserve" | "isKeepAlive" | "keepsFiles">
   >;
   readonly client?: Partial<Omit<ServiceClientOptions, "rules" | "servers" | "join">>;
   readonly rules?: Partial<ServiceRules>;
@@ -108,7 +108,7 @@ export const replicatedService = <State, Command, Answer, Query, Result>(
       hasFiles: machine.onVolume !== undefined,
       memoryBytes: options.replica?.memoryBytes,
     }),
-    checkpoints: machine.onVolume && (options.replica?.checkpoints ?? "always"),
+    keepsFiles: machine.onVolume !== undefined,
     rules,
   });
   const host = machineHost(machine, { limits, hashEvery, rules });
@@ -156,8 +156,6 @@ const serviceOptions: KnownOptions<ServiceOptions> = {
     holdMs: true,
     snapshotEvery: true,
     tells: true,
-    epochs: true,
-    checkpoints: true,
     memoryBytes: true,
     forwarding: { requestsMax: true, bytesMax: true },
   },

@@ -21,7 +21,7 @@ export type ToReplica<Query> =
       readonly consistency: Consistency;
       readonly ids: readonly number[];
       readonly queries: readonly Query[];
-      /** Asks for `pushed` results. Releases before 0.3.0 ignore it, and answer once. */
+      /** Asks for `pushed` results. */
       readonly follows?: boolean;
     }
   /** Ends followed queries. This message and the next are sent only to a replica that has pushed a result. */
@@ -69,7 +69,7 @@ export type ToClient<Answer, Result> =
       readonly ids: readonly number[];
       readonly results: readonly Result[];
     }
-  /** These queries wait for a change, and are answered within `holdMs`. Older clients send no such queries. */
+  /** These queries wait for a change, and are answered within `holdMs`. */
   | { readonly kind: "held"; readonly ids: readonly number[]; readonly holdMs: number }
   /** The next results of followed queries. From the first one on, `progress` is sent about once in `holdMs`. */
   | {

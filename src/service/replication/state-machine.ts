@@ -15,26 +15,21 @@ export interface Turn {
    * value. It never decreases, and stops while there is no leader. It is not the time of day.
    */
   readonly timeMs: number;
-  /**
-   * The `setting` of the leader that logged the command. Undefined if that leader had none, as in logs of older
-   * releases.
-   */
+  /** The `setting` of the leader that logged the command. Undefined if that leader had none. */
   readonly setting?: number | undefined;
   /**
    * Measures the cost of an expensive command. `apply` adds the bytes that it reads and returns to `spent`, and should
    * refuse a command that would exceed `max`. Clients that spend a lot are throttled. If `spent` stays 0, the size of
-   * the answer counts instead. Undefined while a replica is older than 0.3.0.
+   * the answer counts instead. Undefined for entries before the log's first epoch, and with PBFT.
    */
   readonly meter?: { spent: number; readonly max: number } | undefined;
   /**
    * A random number that changes with every leader. Add it to a counter to get ids that are not reused after a restore.
-   * Absent until every replica runs release 0.3.0 or later, and in simulations.
+   * It is at least 2^52, so such an id can't be an index of an array. Absent for entries before the log's first epoch,
+   * and with PBFT.
    */
   readonly idOffset?: number;
-  /**
-   * The features of release 0.4.0 or later that the log has used so far. Every replica therefore supports them. Absent
-   * if there are none.
-   */
+  /** The features that earlier entries of the log have brought into use. Absent if there are none. */
   readonly features?: readonly string[];
 }
 
@@ -114,7 +109,7 @@ export interface LongPolling<State, Query, Result> {
   };
 }
 
-/** Each leader logs its policy at the start of its term, once every replica runs release 0.3.0 or later. */
+/** Each leader logs its policy at the start of its term. */
 export interface MachinePolicy<State> {
   /**
    * Returns this replica's policy, as plain data. The argument says whether the replica runs the state machine on
@@ -255,9 +250,9 @@ export interface MachineOnVolume<State, Command, Answer, Query = never, Result =
   /**
    * Does a small part of local upkeep, such as moving live data out of a file that is mostly garbage. It must not
    * change what clients can observe. On a full disk it may append at most `roomBytes`, which is otherwise infinite or
-   * absent. `features` lists the features that every member supports. Returns whether there is more to do.
+   * absent. Returns whether there is more to do.
    */
-  maintain?(state: State, roomBytes?: number, features?: readonly string[]): boolean;
+  maintain?(state: State, roomBytes?: number): boolean;
   /**
    * Estimates the size of a checkpoint, without scanning the state. The replica sizes its reserve for a full disk by
    * this number. By default it uses the size of the last checkpoint.

@@ -1,61 +1,21 @@
-import { clone } from "../../../model/index.ts";
-import { machineFailed } from "../../../service/replication/apply/call-machine.ts";
+import type { Entry } from "../../../service/replication/entry.ts";
 import type { CommandOutcome, QueryOutcome } from "../../../service/replication/outcome.ts";
 import type { StateMachine } from "../../../service/replication/state-machine.ts";
+import { idOffsetMin } from "../../../service/replication/timeline.ts";
 import {
   type AnyProperty,
   linearizable,
   type Operations,
-  type Specification,
-  specificationOf,
+  property,
   TooHardError,
 } from "../../../tools/checkers/index.ts";
-import { spelledOut } from "../../../tools/checkers/output-difference.ts";
-
-/** A command or a query, as the input of a specification. */
-export type MachineInput<Command, Query> =
-  { readonly kind: "execute"; readonly command: Command } | { readonly kind: "query"; readonly query: Query };
-
-/**
- * A sequential specification of a state machine's observable behaviour. Its state may differ from the state machine's.
- */
-export type MachineSpecification<Command, Answer, Query, Result> = Specification<
-  unknown,
-  MachineInput<Command, Query>,
-  Answer | Result
->;
-
-/** Formats a call and its output for reports. */
-export const describeMachineCall = (input: MachineInput<unknown, unknown>, output: unknown): string => {
-  const call = input.kind === "query" ? `query(${spelledOut(input.query)})` : `execute(${spelledOut(input.command)})`;
-  return output === undefined ? call : `${call} → ${spelledOut(output)}`;
-};
-
-/** A call that throws keeps its changes, as on a replica. OUT2 reports such calls. */
-const outputOrFailure = <Output>(call: () => Output): Output => {
-  try {
-    return call();
-  } catch {
-    return machineFailed as Output;
-  }
-};
-
-/** Uses a state machine as its own sequential specification. */
-const specificationOfMachine = <State, Command, Answer, Query, Result>(
-  machine: StateMachine<State, Command, Answer, Query, Result>,
-): Specification<State, MachineInput<Command, Query>, Answer | Result> =>
-  specificationOf<State, MachineInput<Command, Query>, Answer | Result>({
-    name: machine.name,
-    init: () => machine.init(),
-    apply: (state, input) => {
-      if (input.kind === "query") return { state, output: outputOrFailure(() => machine.query(state, input.query)) };
-      const after = clone(state);
-      const turn = { index: 0, place: 0, timeMs: 0, setting: machine.setting };
-      return { state: after, output: outputOrFailure(() => machine.apply(after, input.command, turn)) };
-    },
-    readOnly: (input) => input.kind === "query",
-    describe: describeMachineCall,
-  });
+import { alsoAt } from "../../../tools/checkers/properties/observed-ports.ts";
+import {
+  type MachineInput,
+  type MachineSpecification,
+  specificationAcrossEpochs,
+  specificationInEpoch,
+} from "./machine-specification.ts";
 
 const operationsOf = <Command, Answer, Query, Result>(): Operations<MachineInput<Command, Query>, Answer | Result> => ({
   input: (name, [, asked, consistency]) => {
@@ -69,6 +29,53 @@ const operationsOf = <Command, Answer, Query, Result>(): Operations<MachineInput
     return result.kind === "answer" ? { output: result.result } : "without effect";
   },
 });
+
+const machinePort = "replica.machine";
+
+interface Observed {
+  /** The state of the property that records the clients' history. Only that property knows its type. */
+  readonly history: never;
+  /** The id offset of the latest epoch, and the offsets that commands got, in the order of the log. */
+  idOffset: number;
+  readonly idOffsets: number[];
+  index: number;
+}
+
+/** Handles the first application of each entry. */
+const noteEntry = (s: Observed, index: number, entry: Entry): void => {
+  if (index <= s.index) return;
+  s.index = index;
+  if (entry.kind === "epoch") s.idOffset = entry.idOffset;
+  if (entry.kind === "execute" && s.idOffsets.at(-1) !== s.idOffset) s.idOffsets.push(s.idOffset);
+};
+
+/** Checks a history against the state machine itself, which gets the id offsets that the run's leaders drew. */
+const linearizableByItself = <State, Command, Answer, Query, Result>(
+  id: string,
+  machine: StateMachine<State, Command, Answer, Query, Result>,
+): AnyProperty => {
+  const inEpoch = (idOffset = idOffsetMin) => linearizable(id, specificationInEpoch(machine, idOffset), operationsOf());
+  const recorder = inEpoch();
+  const lin = property<Observed>({
+    id,
+    kind: "safety",
+    text: recorder.text,
+    init: (site) => ({ history: recorder.init(site) as never, idOffset: idOffsetMin, idOffsets: [], index: 0 }),
+    canonical: (s) => ({ ...s, history: recorder.canonical!(s.history) as never }),
+    on(s, event, report) {
+      if (event.path !== machinePort) recorder.on!(s.history, event, report);
+      else if (event.name === "applied") noteEntry(s, event.args[0] as number, event.args[1] as Entry);
+    },
+    end({ history, idOffsets }, prospect, report) {
+      // Most state machines ignore the offset, so try the cheaper check first.
+      const checkAcrossEpochs = (): void =>
+        linearizable(id, specificationAcrossEpochs(machine, idOffsets), operationsOf()).end!(history, prospect, report);
+      const first = idOffsets.length > 1 ? { ...report, violated: checkAcrossEpochs } : report;
+      inEpoch(idOffsets[0]).end!(history, prospect, first);
+    },
+  });
+  return alsoAt(machinePort, lin);
+};
 
 /** A state machine that is its own specification sees no time pass, so a deadline can look like a violation. */
 const withoutBlame = (lin: AnyProperty): AnyProperty => ({
@@ -86,7 +93,7 @@ const withoutBlame = (lin: AnyProperty): AnyProperty => ({
 
 /**
  * LIN: the service is linearizable. Serializable queries promise less and are not checked. The property does not suit
- * state machines whose answers depend on the `Turn`. By default the state machine is its own specification, which hides
+ * state machines whose answers depend on `turn.index` or `turn.timeMs`. By default the state machine is its own specification, which hides
  * its own bugs. An independent `specification` finds those too.
  */
 export const linearizableService = <State, Command, Answer, Query, Result>(
@@ -94,12 +101,9 @@ export const linearizableService = <State, Command, Answer, Query, Result>(
   id = "LIN",
   specification?: MachineSpecification<Command, Answer, Query, Result>,
 ): AnyProperty => {
-  const lin = linearizable<unknown, MachineInput<Command, Query>, Answer | Result>(
-    id,
-    specification ?? specificationOfMachine(machine),
-    operationsOf(),
-  );
-  return specification === undefined && machine.passTime !== undefined ? withoutBlame(lin) : lin;
+  if (specification !== undefined) return linearizable(id, specification, operationsOf());
+  const lin = linearizableByItself(id, machine);
+  return machine.passTime === undefined ? lin : withoutBlame(lin);
 };
 
 const outputOf = <Answer>(outcome: CommandOutcome<Answer>) => {

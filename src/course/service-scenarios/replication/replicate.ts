@@ -9,10 +9,12 @@ import {
   type SystemModel,
   stack,
 } from "../../../model/index.ts";
-import { type RaftRules, type ReplicatedLog, raft } from "../../../service/consensus/raft/index.ts";
+import { type RaftOptions, type RaftRules, type ReplicatedLog, raft } from "../../../service/consensus/raft/index.ts";
 import type { SnapshotChunk } from "../../../service/replication/apply/service-snapshot.ts";
 import { checkMachine } from "../../../service/replication/check-machine.ts";
+import type { ServiceClientOptions } from "../../../service/replication/client/client-options.ts";
 import type { Entry } from "../../../service/replication/entry.ts";
+import { logOptions } from "../../../service/replication/log-options.ts";
 import type { ForwardMessage } from "../../../service/replication/replica/forwarding.ts";
 import {
   type ReplicatedService,
@@ -38,7 +40,8 @@ import { slowdownOf, slowed } from "../../textbook/slow-network.setup.ts";
 import { checkedMachine } from "./checked-machine.ts";
 import { withCopiedInit } from "./copied-init.ts";
 import { serviceLabels } from "./labels.ts";
-import { linearizableService, type MachineSpecification } from "./linearizable-service.ts";
+import { linearizableService } from "./linearizable-service.ts";
+import type { MachineSpecification } from "./machine-specification.ts";
 import { appliedAtMostOnce, callsAreAnswered, noAlarm, outcomesAreTrue, sameStateAtIndex } from "./properties.ts";
 import { sameReplicatedState } from "./same-replicated-state.ts";
 import { serviceViews } from "./service.views.ts";
@@ -96,7 +99,7 @@ export interface ServiceScenario<Command, Query, Answer = unknown, Result = unkn
   readonly pipelined?: boolean | number;
   /**
    * The replicas that a client can reach. Clients count from 1 and replicas from 0. By default every client reaches all
-   * replicas. If this is set, followers forward requests to the leader.
+   * replicas. If a client can't reach the leader, a follower forwards its requests.
    */
   readonly reaches?: (client: number, replicas: number) => readonly NodeId[];
   /** The longest pause between two calls of a client. The default is 60 ms. */
@@ -125,27 +128,24 @@ export interface Replicated<State, Command, Answer, Query, Result>
 export const sessions = <M>(name: string, resendMs: number, attemptsMax = 2): Bound<Sessions<M>> =>
   stack(sessionLink<M>({ resendMs, attemptsMax }), { fairLoss: network(name) });
 
-/** Raft with settings for a simulation. `slowdown` multiplies its timeouts. */
-export const raftLog = (
-  rules: Partial<RaftRules>,
-  snapshotEvery: number,
-  uncommittedMax: number | undefined,
-  slowdown = 1,
-  isRepairing = false,
-): Bound<ReplicatedLog<Entry, SnapshotChunk>> =>
-  stack(
-    raft<Entry, SnapshotChunk>({
-      rules,
-      entriesKept: Math.ceil(snapshotEvery / 2),
-      ...slowed({ electionTimeoutMs: 150, heartbeatMs: 50, commitPatienceMs: 5 }, slowdown),
-      appliedBeforeStoreBytesMax: 1,
-      ...(isRepairing && { repairs: "always" }),
-      ...(uncommittedMax === undefined ? {} : { tailEntriesMax: uncommittedMax }),
-    }),
-    {
-      sessions: sessions("raft", 50 * slowdown),
-    },
-  );
+/** The options of a real replica's Raft, with shorter times. `slowdown` multiplies them. */
+export const simulatedLogOptions = (slowdown: number): RaftOptions<unknown> =>
+  slowed({ ...logOptions(150), heartbeatMs: 50, startStepMs: 15 }, slowdown);
+
+/** Raft as a real replica runs it, with the times and limits of a simulation. */
+export const raftLog = (options: RaftOptions<Entry>, slowdown: number): Bound<ReplicatedLog<Entry, SnapshotChunk>> =>
+  stack(raft<Entry, SnapshotChunk>({ ...simulatedLogOptions(slowdown), appliedBeforeStoreBytesMax: 1, ...options }), {
+    sessions: sessions("raft", 50 * slowdown),
+  });
+
+/** Simulated disks report their space, as real disks do, even if none stays full. */
+export const reportingSpace: Setup["faults"] = { lastingFullDisks: 0 };
+
+/** A real client's pauses, shortened for a simulation. */
+export const clientTimes = (slowdown: number): Pick<ServiceClientOptions, "retryMs" | "resendMs"> => ({
+  retryMs: { from: 60 * slowdown, to: 90 * slowdown },
+  resendMs: 500 * slowdown,
+});
 
 /**
  * The shortest time that an idle session lasts. If the session table can fill up, a session may be evicted after a
@@ -180,7 +180,7 @@ const simulated = (
   replica: { tells: true, snapshotEvery },
   client: {
     timeoutMs: timeoutMs === undefined ? 600_000 : Math.ceil(timeoutMs * timeoutShare),
-    retryMs: { from: 60 * slowdown, to: 90 * slowdown },
+    ...clientTimes(slowdown),
     spreadsQueries,
   },
 });
@@ -216,14 +216,15 @@ const processesOf = <State, Command, Answer, Query, Result>(
 ): Setup["processes"] => {
   const servers = Array.from({ length: replicas }, (_, node) => node);
   const service = replicatedService(checkedMachine(rules.machine?.(machine) ?? machine), settings);
-  const log = raftLog(rules, settings.replica?.snapshotEvery ?? 8, uncommittedMax, slowdown);
+  const entriesKept = Math.ceil((settings.replica?.snapshotEvery ?? 8) / 2);
+  const log = raftLog(
+    { rules, entriesKept, ...(uncommittedMax !== undefined && { tailEntriesMax: uncommittedMax }) },
+    slowdown,
+  );
   const customers = Array.from({ length: clients }, (_, at) => replicas + at);
   const door = sessions<ServiceMessage<Answer, Query, Result>>("service", 80 * slowdown, attemptsMax);
   const reachedBy = (node: NodeId): readonly NodeId[] => reaches?.(node - replicas + 1, replicas) ?? servers;
-  const forwards =
-    reaches === undefined
-      ? undefined
-      : among(servers, sessions<ForwardMessage<Answer, Result>>("forward", 50 * slowdown, attemptsMax));
+  const forwards = among(servers, sessions<ForwardMessage<Answer, Result>>("forward", 50 * slowdown, attemptsMax));
   return [
     ...servers.map((node) => ({
       name: `replica ${node + 1}`,
@@ -265,6 +266,7 @@ const setupOf = <State, Command, Answer, Query, Result>(
       ...about.dials,
     },
     faults: {
+      ...reportingSpace,
       candidates,
       crashes: variant.crashes,
       // Many long crashes would leave no majority to make progress between them.

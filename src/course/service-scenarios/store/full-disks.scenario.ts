@@ -1,11 +1,6 @@
-import { among, type ErasedModule, type NodeId, stack } from "../../../model/index.ts";
-import { type RaftRules, raft } from "../../../service/consensus/raft/index.ts";
-import type { SnapshotChunk } from "../../../service/replication/apply/service-snapshot.ts";
-import { type Entry, spaceReportsFeature } from "../../../service/replication/entry.ts";
+import { among, type NodeId } from "../../../model/index.ts";
 import { withFiles } from "../../../service/replication/files/with-files.ts";
-import { plainBytes } from "../../../service/replication/plain-bytes.ts";
 import type { ForwardMessage } from "../../../service/replication/replica/forwarding.ts";
-import type { ReplicaState } from "../../../service/replication/replica/replica-state.ts";
 import { replicatedService } from "../../../service/replication/replicated-service.ts";
 import type { ServiceMessage } from "../../../service/replication/service-messages.ts";
 import { defaultLayout, type Layout } from "../../../service/store/backend/layout.ts";
@@ -20,10 +15,10 @@ import {
 import { type AnyProperty, at, property } from "../../../tools/checkers/index.ts";
 import { spelledOut } from "../../../tools/checkers/output-difference.ts";
 import { type AnyScenario, integer, type Setup, scenario } from "../../../tools/simulator/index.ts";
-import { slowdownOf, slowed } from "../../textbook/slow-network.setup.ts";
+import { slowdownOf } from "../../textbook/slow-network.setup.ts";
 import { linearizableService } from "../replication/linearizable-service.ts";
 import { appliedAtMostOnce, outcomesAreTrue, sameStateAtIndex } from "../replication/properties.ts";
-import { type ReplicationRules, sessions, weakest } from "../replication/replicate.ts";
+import { clientTimes, type ReplicationRules, raftLog, sessions, weakest } from "../replication/replicate.ts";
 import { type CallMaker, clientsOf } from "../replication/service-workload.ts";
 import { keyValueModel } from "./key-value-model.ts";
 import { storeLabels } from "./labels.ts";
@@ -69,31 +64,6 @@ const readsGoOn = (): AnyProperty =>
     },
   });
 
-/**
- * Tells a replica that its peers support space reports. A real host passes on the features that peers announce, and
- * here all peers run this release.
- */
-const knowingPeers =
-  (servers: readonly NodeId[]) =>
-  (correct: ErasedModule): ErasedModule => ({
-    ...correct,
-    start(state, io) {
-      for (const peer of servers) (state as ReplicaState<unknown>).features.set(peer, [spaceReportsFeature]);
-      correct.start!(state, io);
-    },
-  });
-
-const logOf = (rules: Partial<RaftRules>, slowdown: number) =>
-  stack(
-    raft<Entry, SnapshotChunk>({
-      rules,
-      bytesOf: plainBytes,
-      bytesKept: 8_192,
-      ...slowed({ electionTimeoutMs: 150, heartbeatMs: 50, commitPatienceMs: 5 }, slowdown),
-    }),
-    { sessions: sessions("raft", 50 * slowdown) },
-  );
-
 const processesOf = (
   servers: readonly NodeId[],
   customers: readonly NodeId[],
@@ -103,11 +73,11 @@ const processesOf = (
   const service = replicatedService(machine, {
     limits: { commandsMax: 4 },
     hashEvery: 4,
-    replica: { tells: true, snapshotEvery: 12, passMs: 750 * slowdown, epochs: "always" },
-    client: { timeoutMs: 600_000, retryMs: { from: 60 * slowdown, to: 90 * slowdown } },
-    rules: { ...rules, replica: knowingPeers(servers) },
+    replica: { tells: true, snapshotEvery: 12, countMs: 50 * slowdown, passMs: 750 * slowdown },
+    client: { timeoutMs: 600_000, ...clientTimes(slowdown) },
+    rules,
   });
-  const log = among(servers, logOf(rules, slowdown));
+  const log = among(servers, raftLog({ rules, bytesKept: 8_192 }, slowdown));
   const door = sessions<ServiceMessage<KeyValueAnswer, RangeRequest, KeyValueResult>>("service", 80 * slowdown);
   const forwards = among(
     servers,

@@ -23,7 +23,7 @@ import type {
 } from "../../../service/store/kv/key-value-types.ts";
 import type { CoordinationLimits } from "../../../service/store/leases/coordination-types.ts";
 import { type Specification, specificationOf } from "../../../tools/checkers/index.ts";
-import { describeMachineCall, type MachineInput } from "../replication/linearizable-service.ts";
+import { describeMachineCall, type MachineInput } from "../replication/machine-specification.ts";
 import { forSender, hasDialect, leaseFor, namesLease } from "./model-dialect.ts";
 
 /** A lease that has not ended. */

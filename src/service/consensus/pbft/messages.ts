@@ -105,7 +105,7 @@ export type Outcome<Result> =
   | { readonly kind: "result"; readonly result: Result }
   /** The replicas have dropped this client or the result. They may have executed the request. */
   | { readonly kind: "forgotten" }
-  /** The timestamp is above the sequence number: the cluster was restored from a backup. Clients of 0.2.0 ignore this. */
+  /** The timestamp is above the sequence number: the cluster was restored from a backup. */
   | { readonly kind: "ahead" };
 
 /** A replica's answer to a request. */

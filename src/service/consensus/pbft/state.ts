@@ -105,7 +105,7 @@ export interface Snapshot {
 
 /** A checkpoint on disk that is not stable yet. */
 export interface StoredSnapshot extends Snapshot {
-  /** The digests of the batches since the checkpoint before, by sequence number. Release 0.2.0 did not store them. */
+  /** The digests of the batches since the checkpoint before, by sequence number. A stored checkpoint may lack them. */
   readonly executed?: ReadonlyMap<number, string>;
 }
 

@@ -8,9 +8,6 @@ import type { CheckedChunk, InstallSnapshot } from "./messages.ts";
 import type { Settings } from "./raft-options.ts";
 import type { RaftState, SplitChunk, Transfer } from "./raft-state.ts";
 
-/** Announced by servers that accept pieces. */
-export const chunkPiecesFeature = "chunk pieces";
-
 /** A piece is as large as a usual chunk, so the limit for chunks in flight suits pieces too. */
 const pieceBytesMax = 65_536;
 

@@ -7,14 +7,13 @@
  * and hands the leadership over to a voter with better files.
  */
 import { knownDamage } from "../../../model/files/checked-file.ts";
-import type { NodeId } from "../../../model/index.ts";
 import { beginLeadershipTransfer, bestSuccessor } from "./leadership-transfer.ts";
 import { configurationOfServer } from "./log.ts";
 import type { AppendEntriesReply } from "./messages.ts";
 import { probe } from "./progress.ts";
 import type { Settings } from "./raft-options.ts";
 import type { Leading, Progress, RaftIO, RaftState } from "./raft-state.ts";
-import { knowsRepair, snapshotNeeded } from "./repair-status.ts";
+import { snapshotNeeded } from "./repair-status.ts";
 import { filesOf } from "./snapshot-files.ts";
 import { beginTransfer } from "./snapshot-sending.ts";
 
@@ -41,8 +40,8 @@ export const findDamage = (s: RaftState, io: RaftIO, { repairs, isSurvivor }: Se
 type RepairRequest = Pick<AppendEntriesReply, "needsSnapshot" | "lacksFiles">;
 
 /** The fields with which a follower with damaged files asks for a snapshot. It adds them to its successful replies. */
-export const repairRequest = (s: RaftState, settings: Settings, leader: NodeId): RepairRequest | undefined =>
-  s.damage !== undefined && knowsRepair(s, settings, leader)
+export const repairRequest = (s: RaftState): RepairRequest | undefined =>
+  s.damage !== undefined
     ? { needsSnapshot: snapshotNeeded(s), ...(!s.damage.isUsable && { lacksFiles: true }) }
     : undefined;
 

@@ -3,7 +3,7 @@ import { isVoter, membersOf } from "./configuration.ts";
 import { seekSpaceAnew } from "./disk-space.ts";
 import { endLack } from "./full-follower.ts";
 import { append, configurationOfServer, endOfCommitted, endOfLog, lastLogIndex } from "./log.ts";
-import { endDoubtAsLeader, mayVoteInDoubt, votesShowCompleteLog, weighVote } from "./lost-entries.ts";
+import { endDoubtAsLeader, votesShowCompleteLog, weighVote } from "./lost-entries.ts";
 import type { RequestVote, RequestVoteReply, TimeoutNow } from "./messages.ts";
 import { trackMembers } from "./progress.ts";
 import type { Settings } from "./raft-options.ts";
@@ -163,7 +163,6 @@ export const onRequestVote = (
   const voteGranted =
     isNew &&
     isFree &&
-    mayVoteInDoubt(s, settings, candidate) &&
     rules.mayVote({ isTransfer, isLoyal: s.isLoyal, isVoter: isVoting }) &&
     rules.isUpToDate({ index: lastLogIndex, term: lastLogTerm }, own);
   // If two pre-candidates promised each other their votes, both would start an election and split the votes. So one of

@@ -3,7 +3,7 @@ import { advanceCommit, advanceCommitWithEntries } from "./commitment.ts";
 import { repairRequest } from "./damaged-files.ts";
 import { endLack, entriesThatFit, lacksRoom } from "./full-follower.ts";
 import { append, cutFrom, lastLogIndex, lastPossibleMatch, termAt } from "./log.ts";
-import { onMatchInDoubt, onMismatchInDoubt } from "./lost-entries.ts";
+import { onMatchInDoubt } from "./lost-entries.ts";
 import type { AppendEntries, Entry } from "./messages.ts";
 import type { Settings } from "./raft-options.ts";
 import type { RaftIO, RaftState } from "./raft-state.ts";
@@ -21,18 +21,11 @@ const accept = (
   matchIndex: LogIndex,
   round: number,
 ): void => {
-  if (settings.rules.acknowledgesEarly()) io.early(() => sayAccepted(s, io, settings, to, matchIndex, round));
-  else sayAccepted(s, io, settings, to, matchIndex, round);
+  if (settings.rules.acknowledgesEarly()) io.early(() => sayAccepted(s, io, to, matchIndex, round));
+  else sayAccepted(s, io, to, matchIndex, round);
 };
 
-const sayAccepted = (
-  s: RaftState,
-  io: RaftIO,
-  settings: Settings,
-  to: NodeId,
-  matchIndex: LogIndex,
-  round: number,
-): void =>
+const sayAccepted = (s: RaftState, io: RaftIO, to: NodeId, matchIndex: LogIndex, round: number): void =>
   io.sessions.send(to, {
     kind: "AppendEntriesReply",
     term: s.currentTerm,
@@ -41,7 +34,7 @@ const sayAccepted = (
     hintIndex: 0,
     hintTerm: 0,
     round,
-    ...repairRequest(s, settings, to),
+    ...repairRequest(s),
   });
 
 /**
@@ -104,7 +97,6 @@ export const onAppendEntries = (
     return accept(s, io, settings, leader, s.commitIndex, round);
   if (termAt(s, io, prevLogIndex) !== prevLogTerm) {
     if (prevLogIndex <= lastLogIndex(io)) cutFrom(s, io, settings, Math.max(prevLogIndex, s.lastIncludedIndex + 1));
-    if (s.doubt !== undefined) onMismatchInDoubt(s, io, settings, leader);
     // A follower without room confirms index 0, which is in every log. That answers the round without asking for
     // entries.
     return lacksRoom(s, io, settings) ? accept(s, io, settings, leader, 0, round) : refuse(s, io, leader, m);

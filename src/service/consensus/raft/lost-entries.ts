@@ -13,12 +13,8 @@ import { configurationOfServer, endOfLog, termAt } from "./log.ts";
 import type { Doubt } from "./messages.ts";
 import type { Settings } from "./raft-options.ts";
 import type { RaftIO, RaftState } from "./raft-state.ts";
-import { knowsRepair, sayRepair } from "./repair-status.ts";
+import { sayRepair } from "./repair-status.ts";
 import type { LogIndex } from "./replicated-log.ts";
-import { becomeFollower } from "./roles.ts";
-
-/** If a leader doesn't resend the lost entries within this many election timeouts, the follower makes it step down. */
-const strandedTimeouts = 2;
 
 /** At the start, makes this server's vote doubtful if the host reports that synced entries are lost, or may be. */
 export const findLoss = (s: RaftState, io: RaftIO, { rules, isSurvivor }: Settings): void => {
@@ -28,14 +24,6 @@ export const findLoss = (s: RaftState, io: RaftIO, { rules, isSurvivor }: Settin
   io.mark(loss === "certain" ? "has lost synced entries" : "may have lost its last write");
   s.doubt = { term: s.currentTerm, isCertain: loss === "certain" };
 };
-
-/**
- * Whether a server whose vote may be doubtful can vote for this candidate. A candidate of an older release takes every
- * vote as proof that its log is complete. It must still be able to win after a mere power loss, so the vote is withheld
- * only if entries are certainly lost.
- */
-export const mayVoteInDoubt = (s: RaftState, settings: Settings, candidate: NodeId): boolean =>
-  s.doubt?.isCertain !== true || knowsRepair(s, settings, candidate);
 
 /**
  * The latest term of which this candidate is known to have all committed entries: either it led that term, or it has an
@@ -78,15 +66,6 @@ export const endDoubtAsLeader = (s: RaftState, io: RaftIO, { repairs }: Settings
 };
 
 /**
- * Cancels the timeout of `onMismatchInDoubt`, because the leader has sent a snapshot, or entries that match this log.
- */
-export const endStranding = (s: RaftState, io: RaftIO): void => {
-  if (s.isStranded === undefined) return;
-  delete s.isStranded;
-  io.timers.stranded.cancel();
-};
-
-/**
  * Ends the doubt once the log, which matches the leader's up to `lastNew`, has all committed entries again. That takes
  * two things: an entry of the leader's term, which follows all committed entries of earlier terms, and all entries up
  * to `leaderCommit`.
@@ -101,7 +80,6 @@ export const onMatchInDoubt = (
   lastNew: LogIndex,
   leaderCommit: LogIndex,
 ): void => {
-  if (lastNew > 0) endStranding(s, io);
   if (rules.hasCaughtUp(termAt(s, io, lastNew) === s.currentTerm, lastNew >= leaderCommit)) io.whenDurable.repaired();
 };
 
@@ -112,23 +90,4 @@ export const onRepaired = (s: RaftState, io: RaftIO): void => {
   delete s.doubt;
   io.disk.loss.set(null);
   sayRepair(s, io);
-};
-
-/**
- * The leader's entries don't match this log. A leader of an older release never goes back below `matchIndex`, so it
- * would never resend the lost entries. For such a leader, this starts a timeout.
- */
-export const onMismatchInDoubt = (s: RaftState, io: RaftIO, settings: Settings, leader: NodeId): void => {
-  if (s.isStranded === true || knowsRepair(s, settings, leader)) return;
-  s.isStranded = true;
-  io.timers.stranded.set(strandedTimeouts * settings.electionTimeoutMs);
-};
-
-/**
- * The leader has not resent the lost entries in time. Starts a new term, which makes it step down. The next leader has
- * no `matchIndex` for this server yet, so it sends them.
- */
-export const onStranded = (s: RaftState, io: RaftIO, settings: Settings): void => {
-  delete s.isStranded;
-  if (s.doubt !== undefined && s.leader !== null) becomeFollower(s, io, settings, s.currentTerm + 1, null);
 };

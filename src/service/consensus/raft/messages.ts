@@ -24,7 +24,7 @@ export interface SnapshotHead {
    * split the same state differently.
    */
   readonly checksum: number;
-  /** The files that the chunks refer to. Releases before 0.3.0 would ignore them. */
+  /** The files that the chunks refer to. */
   readonly files?: SnapshotFiles;
 }
 
@@ -110,7 +110,7 @@ export interface InstallSnapshot<Chunk> {
   readonly checked: CheckedChunk<Chunk>;
   /**
    * Set if the chunk is sent in pieces. `checked` then has the bytes of the encoded chunk from `offset` on, and the
-   * checksum of the whole chunk. Only sent to servers that announce `chunkPiecesFeature`.
+   * checksum of the whole chunk.
    */
   readonly piece?: { readonly offset: number; readonly chunkBytes: number };
 }
@@ -132,7 +132,7 @@ export interface TimeoutNow {
   readonly term: Term;
 }
 
-/** A leader without disk space asks a voter whether it has space. Releases before 0.2.0 ignore the request. */
+/** A leader without disk space asks a voter whether it has space. */
 export interface DiskSpace {
   readonly kind: "DiskSpace";
   readonly term: Term;

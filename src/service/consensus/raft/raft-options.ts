@@ -92,17 +92,16 @@ export interface RaftOptions<Command> {
   readonly isSurvivor?: boolean;
   /**
    * Whether a server with a damaged disk starts, and repairs the disk from the leader. Repair needs sessions that
-   * deliver no message from an earlier incarnation. With `announced`, messages about repair go only to servers that
-   * have announced the feature. With null, the default, the host refuses to start on such a disk.
+   * deliver no message from an earlier incarnation. With null, the default, the host refuses to start on such a disk.
    */
-  readonly repairs?: "always" | "announced" | null;
+  readonly repairs?: "always" | null;
   /** Rules to replace. */
   readonly rules?: Partial<RaftRules>;
 }
 
 /** The options with their defaults filled in. */
 export interface Settings extends Required<Omit<RaftOptions<unknown>, "rules" | "voters" | "learners">> {
-  readonly rules: Required<RaftRules>;
+  readonly rules: RaftRules;
   readonly voters: readonly NodeId[] | null;
   readonly learners: readonly NodeId[];
 }
@@ -142,7 +141,6 @@ export const settingsOf = <Command>(options: RaftOptions<Command>): Settings => 
     bytesOf: (bytesOf ?? (() => 1)) as (command: unknown) => number,
     voters: voters ?? null,
     learners: learners ?? [],
-    // Rules that were added in later releases are optional in the type, but `raftRules` has them all.
-    rules: { ...raftRules, ...rules } as Required<RaftRules>,
+    rules: { ...raftRules, ...rules },
   };
 };

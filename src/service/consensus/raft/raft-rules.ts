@@ -159,14 +159,14 @@ export interface RaftRules {
   readonly mayHasten: (leaseOwed: boolean) => boolean;
 
   /** Whether a server that has lost synced writes, or may have, marks its votes as doubtful. */
-  readonly doubtsOwnLog?: (isCertain: boolean) => boolean;
+  readonly doubtsOwnLog: (isCertain: boolean) => boolean;
   /**
    * Whether a server with a doubtful vote has all committed entries again. It needs an entry of the leader's term, and
    * all entries up to the leader's commit index.
    */
-  readonly hasCaughtUp?: (hasEntryOfTerm: boolean, hasCommitted: boolean) => boolean;
+  readonly hasCaughtUp: (hasEntryOfTerm: boolean, hasCommitted: boolean) => boolean;
   /** Whether a leader sends entries again when a follower rejects an index that it had already confirmed. */
-  readonly resendsLost?: () => boolean;
+  readonly resendsLost: () => boolean;
 
   /** Whether to install a snapshot: only if it is newer than the local commit index. */
   readonly installs: (lastIncludedIndex: LogIndex, commitIndex: LogIndex) => boolean;

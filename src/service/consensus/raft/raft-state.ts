@@ -308,8 +308,6 @@ export interface RaftState {
    * again.
    */
   doubt?: Doubt;
-  /** Only with `doubt`: the leader runs an older release, and has not yet sent anything that matches this log. */
-  isStranded?: true;
   /** During an election: the granted votes that prove nothing about the candidate's log. */
   doubtfulVotes?: { readonly node: NodeId; readonly isCertain: boolean }[];
   /** The last term in which this incarnation was the leader. Only kept with `repairs`. */
@@ -318,8 +316,6 @@ export interface RaftState {
    * Set if a file of the snapshot is damaged. With `isUsable`, the state can still be restored, and most reads succeed.
    */
   damage?: { readonly file: string; readonly isUsable: boolean };
-  /** The features that other servers have announced. */
-  features?: Map<NodeId, readonly string[]>;
   /** The latest leadership indication. */
   said: { readonly role: Role; readonly term: Term; readonly leader: NodeId | null };
 }
@@ -359,7 +355,6 @@ export interface RaftSpec<Command, Chunk> {
     /** A request to the leader wasn't answered. */
     read: [serial: number];
     /** The leader has not resent the entries that this server has lost. */
-    stranded: [];
   };
   later: {
     stored: [term: Term, index: LogIndex];

@@ -7,9 +7,8 @@ import { checkQuorum, hastenElection, standForElection } from "./election.ts";
 import { keepSpace, noteBlocked, recallLack } from "./full-follower.ts";
 import { giveUpTransfer, leaveForDisk, transferLeadership } from "./leadership-transfer.ts";
 import { append, configurationOfServer, loadConfigurations } from "./log.ts";
-import { findLoss, onRepaired, onStranded } from "./lost-entries.ts";
+import { findLoss, onRepaired } from "./lost-entries.ts";
 import { changeMembers, giveUpChange } from "./membership.ts";
-import { learnFeatures } from "./peer-features.ts";
 import { refuseAsked, refuseReadsAhead } from "./pending-requests.ts";
 import { propose } from "./proposals.ts";
 import { type RaftOptions, type Settings, settingsOf } from "./raft-options.ts";
@@ -186,7 +185,6 @@ export const raft = <Command, Chunk>(options: RaftOptions<Command> = {}): Raft<C
         read: (s, io, id) => read(s, io, settings, id),
         transferLeadership: (s, io, id, to) => transferLeadership(s, io, settings, id, to),
         diskSpace: (s, io, id, hasSpace) => onDiskSpace(s, io, settings, id, hasSpace),
-        learnFeatures: (s, _io, peer, features) => learnFeatures(s, peer, features),
         keepSpace: (s, _io, bytes) => keepSpace(s, bytes),
         changeMembers: (s, io, id, change) => changeMembers(s, io, settings, id, change),
         saveSnapshot: (s, io, index, number, chunk, isLast) =>
@@ -234,7 +232,6 @@ export const raft = <Command, Chunk>(options: RaftOptions<Command> = {}): Raft<C
         disk: (s, io) => leaveForDisk(s, io, settings),
         apply: (s, io) => handOn(s, io, settings),
         read: giveUpAsking,
-        stranded: (s, io) => onStranded(s, io, settings),
       },
       durable: {
         stored: (s, io, term, index) => onStored(s, io, settings, term, index),

@@ -1,17 +1,5 @@
-import type { NodeId } from "../../../model/index.ts";
-import { peerKnows } from "./peer-features.ts";
-import type { Settings } from "./raft-options.ts";
 import type { RaftIO, RaftState } from "./raft-state.ts";
 import type { LogIndex, Repair } from "./replicated-log.ts";
-
-/**
- * Announced by servers that support repair: as leaders they resend lost entries and files, and as candidates they take
- * doubtful votes into account.
- */
-const repairFeature = "repair";
-
-export const knowsRepair = (s: RaftState, { repairs }: Settings, peer: NodeId): boolean =>
-  repairs === "always" || peerKnows(s, peer, repairFeature);
 
 const repairOf = ({ doubt, damage }: RaftState): Repair | null => {
   if (doubt?.isCertain === true) return "log";

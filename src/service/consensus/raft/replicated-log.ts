@@ -108,8 +108,6 @@ export interface ReplicatedLog<Command, Chunk> extends Port {
      * refused (`disk full`). Not every log supports this request.
      */
     readonly diskSpace?: (id: RequestId, hasSpace: boolean) => void;
-    /** Reports the features that another process announces, whenever a session with it opens. */
-    readonly learnFeatures?: (peer: NodeId, features: readonly string[]) => void;
     /**
      * Lets this process fall behind instead of waiting for disk space. As a follower with a full disk, it accepts
      * commands only while `bytes` of the host's reserve stay unused. With 0, it accepts all commands that fit. It also

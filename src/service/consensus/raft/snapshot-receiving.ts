@@ -2,7 +2,6 @@ import { assert, equal, type NodeId } from "../../../model/index.ts";
 import { collectedBytes, collectPiece } from "./chunk-pieces.ts";
 import { snapshotFits } from "./full-follower.ts";
 import { configurationOfServer, forgetBefore, termAt } from "./log.ts";
-import { endStranding } from "./lost-entries.ts";
 import type { InstallSnapshot } from "./messages.ts";
 import type { Settings } from "./raft-options.ts";
 import type { RaftIO, RaftState, StoredSnapshot } from "./raft-state.ts";
@@ -104,7 +103,6 @@ export const onInstallSnapshot = (
   m: InstallSnapshot<unknown>,
 ): void => {
   const { head, number } = m;
-  endStranding(s, io);
   const isNeeded =
     s.damage === undefined
       ? settings.rules.installs(head.lastIncludedIndex, s.commitIndex)

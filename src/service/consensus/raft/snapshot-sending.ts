@@ -1,7 +1,6 @@
 import type { NodeId } from "../../../model/index.ts";
-import { acknowledgePieces, chunkPiecesFeature, nextPieces, splitChunk } from "./chunk-pieces.ts";
+import { acknowledgePieces, nextPieces, splitChunk } from "./chunk-pieces.ts";
 import type { CheckedChunk, InstallSnapshotReply } from "./messages.ts";
-import { peerKnows } from "./peer-features.ts";
 import type { Settings } from "./raft-options.ts";
 import type { Progress, RaftIO, RaftState, StoredSnapshot, Transfer } from "./raft-state.ts";
 import { filesOf, pieceAt, pieceCount } from "./snapshot-files.ts";
@@ -30,15 +29,14 @@ export const sendChunks = (s: RaftState, io: RaftIO, settings: Settings, { node,
   if (transfer === null) return;
   const { snapshot, acknowledged } = transfer;
   const common = { kind: "InstallSnapshot", term: s.currentTerm, head: snapshot.head } as const;
-  const takesPieces = peerKnows(s, node, chunkPiecesFeature);
   // Send only one chunk until the follower has answered. Encoding a large chunk takes long, and the transfer to a
   // follower that is down starts over again and again.
-  const window = takesPieces && acknowledged === 0 ? 1 : settings.chunksInFlightMax;
+  const window = acknowledged === 0 ? 1 : settings.chunksInFlightMax;
   const end = Math.min(common.head.chunks + pieceCount(io, snapshot), acknowledged + window);
   while (transfer.next < Math.min(end, transfer.split?.number ?? end)) {
     const number = transfer.next;
     const checked = chunkAt(io, snapshot, number);
-    const split = takesPieces && number < common.head.chunks ? splitChunk(settings, number, checked) : undefined;
+    const split = number < common.head.chunks ? splitChunk(settings, number, checked) : undefined;
     if (split !== undefined) transfer.split = split;
     else io.sessions.send(node, { ...common, number: transfer.next++, checked });
   }

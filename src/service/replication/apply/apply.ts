@@ -57,7 +57,7 @@ const applyCommand = (
   const isMetered = session !== null && at.meter !== undefined;
   if (isMetered && defer(session, sequence, isKeepAlive(machine, io, command), limits))
     return { kind: "refused", why: "overloaded" };
-  // Until the log has an epoch, a member may run a release before 0.3.0, which knows no access control.
+  // Entries before the first epoch were applied without access control, and must replay in the same way.
   const access = s.timeline === null ? undefined : machine.access;
   const applied = callMachine(
     machine,
@@ -75,8 +75,8 @@ const applyCommand = (
 const featuresWithUrls = [clientUrlsFeature] as const;
 
 /**
- * Builds the context that `apply` receives. Before the log's first epoch entry, it omits `idOffset` and `meter`, as
- * older releases did. A state machine may store this object, so extra fields would change its state on replay.
+ * Builds the context that `apply` receives. Before the log's first epoch entry, it omits `idOffset` and `meter`.
+ * Such entries were first applied without them, and must replay to the same state.
  */
 const turnAt = ({ timeMs, timeline, urls }: Host, index: number, place: number, setting: number | undefined): Turn => {
   if (timeline === null) return { index, place, timeMs, setting };

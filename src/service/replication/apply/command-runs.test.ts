@@ -6,9 +6,13 @@ import { entriesOf } from "../replica/replica-state.ts";
 import { replicatedService } from "../replicated-service.ts";
 import type { ToClient } from "../service-messages.ts";
 import { hashOf, MachineStateError, type StateMachine, slicingOf, type Turn } from "../state-machine.ts";
+import { idOffsetMin } from "../timeline.ts";
+
+/** The entry after the epoch opens it. */
+const session = idOffsetMin + 2;
 
 const runOf = (commands: readonly unknown[], first = 0, more: Partial<CommandRun> = {}): CommandRun => ({
-  session: 1,
+  session,
   doneBelow: 0,
   first,
   count: commands.length,
@@ -41,7 +45,16 @@ const replica = () => {
     if (output.kind === "answer") replies.push(output.args as [number, ToClient<string, string>]);
   });
   const nothing = (): undefined => undefined;
-  const host = { write: nothing, arm: nothing, disarm: nothing, wantSettled: nothing, clock: () => 0, mark: nothing };
+  const zero = (): number => 0;
+  const host = {
+    write: nothing,
+    arm: nothing,
+    disarm: nothing,
+    wantSettled: nothing,
+    clock: zero,
+    random: zero,
+    mark: nothing,
+  };
   const machine = new NodeMachine(
     programOf(
       replicatedService(text).replica(
@@ -75,13 +88,13 @@ describe("runs of commands", () => {
     settle();
     expect(entries).toHaveLength(1);
     expect(replies).toEqual([
-      [1, { kind: "executed", session: 1, first: 0, ends: [answer("a"), { kind: "machine failed" }] }],
-      [2, { kind: "executed", session: 1, first: 2, ends: [answer("ab")] }],
+      [1, { kind: "executed", session, first: 0, ends: [answer("a"), { kind: "machine failed" }] }],
+      [2, { kind: "executed", session, first: 2, ends: [answer("ab")] }],
     ]);
     expect(turns.map(({ index, place }) => [index, place])).toEqual([
-      [2, 0],
-      [2, 1],
-      [2, 2],
+      [3, 0],
+      [3, 1],
+      [3, 2],
     ]);
   });
 
@@ -91,7 +104,7 @@ describe("runs of commands", () => {
     settle();
     const failed = { kind: "machine failed" };
     const ends = [answer("a"), failed, failed, failed, answer("ab")];
-    expect(replies).toEqual([[1, { kind: "executed", session: 1, first: 0, ends }]]);
+    expect(replies).toEqual([[1, { kind: "executed", session, first: 0, ends }]]);
   });
 
   it("in a batch, duplicate commands get their cached answers and new commands are applied", () => {
@@ -100,7 +113,7 @@ describe("runs of commands", () => {
     settle();
     send(1, { kind: "execute", run: runOf(["a", "b"]) });
     settle();
-    expect(replies.at(-1)).toEqual([1, { kind: "executed", session: 1, first: 0, ends: [answer("a"), answer("ab")] }]);
+    expect(replies.at(-1)).toEqual([1, { kind: "executed", session, first: 0, ends: [answer("a"), answer("ab")] }]);
   });
 
   it("a batch with malformed bytes or a wrong count is rejected without effect", () => {
@@ -112,12 +125,12 @@ describe("runs of commands", () => {
       send(1, { kind: "execute", run: runOf(["a", "b"], 0, { commands }) });
       settle();
       const refused = { kind: "refused", why: "malformed" };
-      expect(replies.at(-1)).toEqual([1, { kind: "executed", session: 1, first: 0, ends: [refused, refused] }]);
+      expect(replies.at(-1)).toEqual([1, { kind: "executed", session, first: 0, ends: [refused, refused] }]);
     }
     expect(turns).toEqual([]);
     send(1, { kind: "execute", run: runOf(["a", "b"], 0, { commands: good }) });
     settle();
-    expect(replies.at(-1)).toEqual([1, { kind: "executed", session: 1, first: 0, ends: [answer("a"), answer("ab")] }]);
+    expect(replies.at(-1)).toEqual([1, { kind: "executed", session, first: 0, ends: [answer("a"), answer("ab")] }]);
   });
 
   it("batches are split into entries of bounded size, and an oversized batch gets its own entry", () => {

@@ -69,11 +69,8 @@ export interface HostedMachine<Answer, Query, Result> extends Port {
     readonly slice: () => void;
     /** Abandons the snapshot in progress. */
     readonly dropSnapshot?: () => void;
-    /**
-     * Requests a `measured` indication. `features` are those that every member knows, so the state machine's `maintain`
-     * may use them.
-     */
-    readonly measure?: (features: readonly string[]) => void;
+    /** Requests a `measured` indication. */
+    readonly measure?: () => void;
     /** Restores a chunk of a snapshot. Chunks must arrive in order. The last one replaces the state. */
     readonly restore: (index: number, number: number, chunk: SnapshotChunk, isLast: boolean) => void;
     /** In place of `restore`, for the first chunk of a checkpoint. */
@@ -222,7 +219,6 @@ export interface HostState<State, Answer, Query> extends ServiceData<State, Answ
   retired?: readonly FileTable[];
   /** How many tables this incarnation has made. */
   folders?: number;
-  sharedFeatures?: readonly string[];
   isMaintaining?: boolean;
   /** The entry whose work takes several steps. */
   applying?: Applying;

@@ -78,7 +78,7 @@ const roomForUpkeep = (s: Host, io: HostIO, { machine }: Settings): number | und
 
 export const maintain = (s: Host, io: HostIO, settings: Settings): void => {
   if (io.disk.files.value!.isBacklogged || s.applying !== undefined) return io.timers.maintain.set(diskPollMs);
-  s.isMaintaining = settings.machine.maintain!(s.data, roomForUpkeep(s, io, settings), s.sharedFeatures);
+  s.isMaintaining = settings.machine.maintain!(s.data, roomForUpkeep(s, io, settings));
   if (s.isMaintaining) io.timers.maintain.set(maintainPauseMs);
 };
 

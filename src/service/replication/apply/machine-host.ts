@@ -63,10 +63,7 @@ const handlersOf = (settings: Settings): Module<HostSpec<unknown, unknown, unkno
       dropSnapshot(s) {
         s.taking = null;
       },
-      measure(s, io, features) {
-        s.sharedFeatures = features;
-        io.up.measured!(measure(s, io, of(s, io)));
-      },
+      measure: (s, io) => io.up.measured!(measure(s, io, of(s, io))),
       beginBackup: (s, io, id, principal) => beginBackup(s, io, of(s, io), id, principal),
       continueBackup: (s, io, id) => continueBackup(s, io, settings, id),
       endBackup: (s, _io, id) => endBackup(s, id),

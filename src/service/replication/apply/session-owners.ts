@@ -5,7 +5,7 @@
 import type { Principal } from "../access-control.ts";
 import type { Host, Settings } from "./host-options.ts";
 
-/** Owners are recorded only once every member runs 0.3.0. Older releases record none, so replicas would disagree. */
+/** A session that was opened before the first epoch has no owner, and must get none when the log is replayed. */
 export const recordOwner = (s: Host, { machine }: Settings, session: number, principal?: Principal): void => {
   if (machine.access !== undefined && s.timeline !== null)
     s.sessions.get(session)!.owner = machine.access.ownerOf(s.data, principal);

@@ -31,7 +31,7 @@ class Run {
   constructor(draw: Draw) {
     this.#draw = draw;
     const options = { spreadsQueries: draw.chance("spreads", 0.3), togetherMax: draw.pick("batch", [256, 2]) };
-    this.client = new PlayedServers({ ...options, timeoutMs: (timeoutTicks - 1) * tickMs });
+    this.client = new PlayedServers({ ...options, resendMs: 1e9, timeoutMs: (timeoutTicks - 1) * tickMs });
   }
 
   #sent(): readonly Request[] {
@@ -62,10 +62,17 @@ class Run {
     return sent;
   }
 
+  /** Whether the client counts on a copy of a command at a server. It may do so only if a copy was not rejected. */
+  #holds(server: number | null, call: number): boolean {
+    const holds = this.client.s.commands.get(call)?.copies.some((copy) => copy.server === server) === true;
+    ensure(!holds || this.model.commands.get(call)!.copies > 0, "a client counts on no rejected copy");
+    return holds;
+  }
+
   #expectAllAt(target: number, sent: readonly Request[]): void {
     const calls = sent.filter(({ to }) => to === target).flatMap(callsIn);
     for (const [call, { place }] of this.model.commands)
-      ensure(place === null || calls.includes(call), "a new target gets all commands");
+      ensure(place === null || this.#holds(target, call), "a new target has all commands");
     for (const [call, { parts }] of this.model.queries)
       ensure(parts !== null || calls.includes(call), "a new target gets all queries");
   }
@@ -103,12 +110,15 @@ class Run {
   tick(): void {
     const { client, model } = this;
     if (client.node.timerNamed("tick") === undefined) return;
-    const { target, heard } = client.s;
+    const { target } = client.s;
+    const heard = client.s.heard && !client.s.isLeaderless;
+    const order = servers.filter((server) => client.connected.has(server));
+    const next = order[(order.indexOf(target!) + 1) % order.length]!;
     model.onTick();
     const queries = [...model.queries];
     const isQuiet = model.commands.size === 0 && queries.every(([, { quietUntil }]) => quietUntil >= model.ticks);
     const due = [
-      ...[...model.commands].filter(([, { place, copies }]) => place !== null && (copies === 0 || !heard)),
+      ...[...model.commands].filter(([call, { place }]) => place !== null && !this.#holds(heard ? target : next, call)),
       ...queries.filter(
         ([, { why, server, parts, quietUntil }]) =>
           (parts === null || quietUntil < model.ticks) && (why === "overloaded" || server !== target || !heard),
@@ -122,8 +132,6 @@ class Run {
     if (target === null) return;
     const retried = sent.filter((call) => numbered.includes(call));
     ensureEqual(retried.sort(), isQuiet ? [] : due.sort(), "the calls that a tick retries");
-    const order = servers.filter((server) => client.connected.has(server));
-    const next = order[(order.indexOf(target) + 1) % order.length];
     ensureEqual(client.s.target, heard || isQuiet ? target : next, "the target after a tick");
   }
 

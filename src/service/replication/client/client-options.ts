@@ -66,7 +66,7 @@ export interface ServiceClientOptions<Result = unknown> {
   readonly retryMs: Delay;
   /**
    * Milliseconds before the client resends a command to a replica that has neither answered nor rejected it, on the same
-   * connection. Set it only if connections lose no messages. By default, each retry resends all pending commands.
+   * connection. The default is 5,000. It can be long, because an open connection loses no messages.
    */
   readonly resendMs?: number;
   /**
@@ -101,7 +101,7 @@ export interface Settings {
   readonly tickMs: number;
   readonly timeoutTicks: number;
   readonly retryMs: Delay;
-  readonly resendTicks: number | null;
+  readonly resendTicks: number;
   readonly spreadsQueries: boolean;
   readonly togetherMax: number;
   readonly join: (parts: readonly unknown[]) => unknown;
@@ -115,7 +115,15 @@ const onlyPart = (parts: readonly unknown[]): unknown => {
 };
 
 export const settingsOf = <Result>(options: ServiceClientOptions<Result>): Settings => {
-  const { servers, timeoutMs, retryMs, spreadsQueries = false, togetherMax = 256, rules = {} } = options;
+  const {
+    servers,
+    timeoutMs,
+    retryMs,
+    resendMs = 5_000,
+    spreadsQueries = false,
+    togetherMax = 256,
+    rules = {},
+  } = options;
   const tickMs = typeof retryMs === "number" ? retryMs : (retryMs.from + retryMs.to) / 2;
   return {
     servers,
@@ -123,7 +131,7 @@ export const settingsOf = <Result>(options: ServiceClientOptions<Result>): Setti
     timeoutTicks: 1 + Math.ceil(timeoutMs / tickMs),
     tickMs,
     retryMs,
-    resendTicks: options.resendMs === undefined ? null : Math.ceil(options.resendMs / tickMs),
+    resendTicks: Math.ceil(resendMs / tickMs),
     spreadsQueries,
     togetherMax,
     join: (options.join as Settings["join"] | undefined) ?? onlyPart,

@@ -28,8 +28,8 @@ export interface Command<C> {
   sequence: number;
   /** How many times the command was sent, minus the rejections. Each remaining copy may still be applied. */
   copiesAtLarge: number;
-  /** The servers that should still have a copy, and when it was sent. Only with `resendMs`. */
-  copies?: readonly { readonly server: NodeId; readonly tick: number }[];
+  /** The servers that should still have a copy, and when it was sent. */
+  copies: readonly { readonly server: NodeId; readonly tick: number }[];
   /** The reason to report at a timeout: that of the last rejection, if there was one. */
   why: CommandFailure;
 }
@@ -97,16 +97,13 @@ export interface ClientState<C, Q> {
   forwarding: { readonly leader: NodeId; readonly tick: number } | null;
   /**
    * Whether the target got only the first of the pending commands. New ones wait, so that they don't overtake the rest.
-   * A probe lasts until the next tick at most. Absent without `resendMs`.
+   * A probe lasts until the next tick at most.
    */
-  isProbing?: boolean;
-  /**
-   * Whether the target has failed to name a reachable leader. Answering queries doesn't reset this. Only with
-   * `resendMs`.
-   */
-  isLeaderless?: boolean;
-  /** The tick of the last request for a session. Only with `resendMs`. */
-  openingSince?: number;
+  isProbing: boolean;
+  /** Whether the target has failed to name a reachable leader. Answering queries doesn't reset this. */
+  isLeaderless: boolean;
+  /** The tick of the last request for a session. */
+  openingSince: number;
   ticking: boolean;
   /** Ticks so far. The client measures time in ticks, so it needs no clock. */
   ticks: number;
@@ -127,12 +124,12 @@ export const newClient = <C, Q>(): ClientState<C, Q> => ({
   heardAt: 0,
   silentSince: new Map(),
   forwarding: null,
+  isProbing: false,
+  isLeaderless: false,
+  openingSince: 0,
   ticking: false,
   ticks: 0,
 });
-
-/** Whether the client has `resendMs`. Without it, the fields for that option stay absent. */
-export const tracksCopies = (s: ClientState<unknown, unknown>): boolean => s.isProbing !== undefined;
 
 /** Maximum bytes of commands or queries in one message. A larger command or query is sent alone. */
 export const runBytesMax: number = 131_072;

@@ -66,7 +66,7 @@ export const sendNew = (s: Client, io: ClientIO): void => {
     if (s.opening === 0 && unsent.length > 0) openSession(s, io);
     return;
   }
-  if (s.isProbing === true) {
+  if (s.isProbing) {
     if (s.calls.size > 0) return;
     s.isProbing = false;
   }
@@ -96,7 +96,16 @@ export const execute = (
   waits: boolean,
 ): void => {
   const dueTick = waits ? neverTick : s.ticks + settings.timeoutTicks;
-  s.commands.set(call, { call, command, dueTick, session: null, sequence: 0, copiesAtLarge: 0, why: "timeout" });
+  s.commands.set(call, {
+    call,
+    command,
+    dueTick,
+    session: null,
+    sequence: 0,
+    copiesAtLarge: 0,
+    copies: [],
+    why: "timeout",
+  });
   s.unsent.push(call);
   if (s.unsent.length >= settings.togetherMax && s.session !== null) sendNew(s, io);
 };

@@ -1,27 +1,26 @@
 import type { NodeId } from "../../../model/index.ts";
 import { plainBytes } from "../plain-bytes.ts";
 import type { Client, Settings } from "./client-options.ts";
-import { type Command, runBytesMax, tracksCopies } from "./client-state.ts";
+import { type Command, runBytesMax } from "./client-state.ts";
 
 /*
  * A leader appends every copy of a command to its log. If clients resent their commands whenever it was slow, it would
- * become slower still. So with `resendMs`, the client tracks which servers have a copy. An open connection loses
+ * become slower still. So the client tracks which servers have a copy. An open connection loses
  * nothing, and a server that drops a command sends a rejection or a redirect.
  */
 
 /** Records that commands were sent to the target. */
 export const recordCopies = (s: Client, commands: readonly Command<unknown>[]): void => {
-  if (!tracksCopies(s)) return;
   const server = s.target!;
   const sent = [{ server, tick: s.ticks }];
   for (const command of commands) {
     forgetCopy(command, server);
-    command.copies = command.copies === undefined ? sent : [...command.copies, ...sent];
+    command.copies = [...command.copies, ...sent];
   }
 };
 
 export const forgetCopy = (command: Command<unknown>, from: NodeId): void => {
-  if (command.copies !== undefined) command.copies = command.copies.filter(({ server }) => server !== from);
+  command.copies = command.copies.filter(({ server }) => server !== from);
 };
 
 /** Forgets all copies that were sent to a server, because it may have dropped them. */
@@ -31,7 +30,7 @@ export const forgetCopies = (s: Client, server: NodeId): void => {
 
 /** The ticks since the target got its copy of a command. Infinite if it has none. */
 const ageOfCopy = (s: Client, { copies }: Command<unknown>): number =>
-  s.ticks - (copies?.find(({ server }) => server === s.target)?.tick ?? -Infinity);
+  s.ticks - (copies.find(({ server }) => server === s.target)?.tick ?? -Infinity);
 
 /** The first commands, until they have `runBytesMax` bytes. */
 const firstRun = (commands: readonly Command<unknown>[]): readonly Command<unknown>[] => {
@@ -51,7 +50,6 @@ export const selectRetries = (
   commands: readonly Command<unknown>[],
   isProbe: boolean,
 ): readonly Command<unknown>[] => {
-  if (resendTicks === null) return commands;
   const missing = commands.filter((command) => ageOfCopy(s, command) >= resendTicks);
   const selected = isProbe ? firstRun(missing) : missing;
   s.isProbing = selected.length < missing.length;
@@ -62,15 +60,12 @@ export const selectRetries = (
  * Selects the commands to resend to the target replica, once that replica has replied, and clears `isProbing`. They are:
  * - all commands that the target has rejected or never received, even if they were also sent to a former leader;
  * - a few of the commands whose answer is overdue. Not all, since the target may just be slow.
- *
- * Without `resendMs`, a command is resent only if every earlier attempt was rejected.
  */
 export const selectMissing = (
   s: Client,
   { resendTicks }: Settings,
   commands: readonly Command<unknown>[],
 ): readonly Command<unknown>[] => {
-  if (resendTicks === null) return commands.filter(({ copiesAtLarge }) => copiesAtLarge === 0);
   s.isProbing = false;
   const isMissing = (command: Command<unknown>): boolean => ageOfCopy(s, command) === Infinity;
   const overdue = new Set(

@@ -19,7 +19,7 @@ const onSessionExpired = (s: Client, io: ClientIO, { rules }: Settings, call: nu
   if (!rules.mayMove(command.copiesAtLarge)) return failCommand(s, io, call, why, "maybe");
   io.mark("a command moves to a new session");
   command.session = null;
-  if (command.copies !== undefined) command.copies = [];
+  command.copies = [];
   s.unsent.push(call);
 };
 
@@ -146,7 +146,7 @@ export const receive = (
     s.commands = renewed(s.commands, ends.length);
     s.calls = renewed(s.calls, ends.length);
     // This server gets commands committed, so the search for the leader is over.
-    if (s.isProbing === true) retarget(s, io, settings, from);
+    if (s.isProbing) retarget(s, io, settings, from);
   } else if (message.kind === "results") {
     const { index, ids, results } = message;
     for (let at = 0; at < ids.length; at++) onResult(s, io, ids[at]!, results[at], index);

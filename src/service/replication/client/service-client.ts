@@ -50,7 +50,7 @@ export const serviceClient = <Command, Answer, Query, Result>(
     name: "client of a service",
     source: "Ongaro 2014, 6.3",
     marks: ["a command moves to a new session", "a follower is asked to forward", "another server is asked"],
-    init: () => ({ ...newClient(), ...(settings.resendTicks !== null && { isProbing: false }) }),
+    init: newClient,
     /** No more calls are waiting, so the batch is complete. */
     settled(s, io) {
       sendNew(s, io);

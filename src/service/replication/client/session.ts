@@ -1,6 +1,6 @@
 import type { ToClient, ToReplica } from "../service-messages.ts";
 import type { Client, ClientIO } from "./client-options.ts";
-import { forgetSession, tracksCopies } from "./client-state.ts";
+import { forgetSession } from "./client-state.ts";
 
 /** Sends a message to the target, if there is one. */
 export const send = (s: Client, io: ClientIO, message: ToReplica<unknown>): void => {
@@ -9,13 +9,13 @@ export const send = (s: Client, io: ClientIO, message: ToReplica<unknown>): void
 
 export const openSession = (s: Client, io: ClientIO): void => {
   s.opening = ++s.lastToken;
-  if (tracksCopies(s)) s.openingSince = s.ticks;
+  s.openingSince = s.ticks;
   send(s, io, { kind: "open", token: s.opening });
 };
 
 /** Repeats a request for a session that has not succeeded for a whole tick, while the target replied to other requests. */
 export const retryOpening = (s: Client, io: ClientIO): void => {
-  if (s.opening !== 0 && s.commands.size > 0 && (s.openingSince ?? s.ticks) < s.ticks - 1) openSession(s, io);
+  if (s.opening !== 0 && s.commands.size > 0 && s.openingSince < s.ticks - 1) openSession(s, io);
 };
 
 export const onOpened = (s: Client, io: ClientIO, message: ToClient<never, never> & { kind: "opened" }): void => {

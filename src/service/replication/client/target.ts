@@ -1,7 +1,7 @@
 import type { NodeId } from "../../../model/index.ts";
 import type { LeaderHint } from "../service-messages.ts";
 import type { Client, ClientIO, Settings } from "./client-options.ts";
-import { isReachable, nextServer, recordSilence, tracksCopies } from "./client-state.ts";
+import { isReachable, nextServer, recordSilence } from "./client-state.ts";
 import { retryCommands, retryMissingCommands } from "./commands.ts";
 import { forgetCopies } from "./copies.ts";
 import { endFeed } from "./feeds.ts";
@@ -18,7 +18,7 @@ const sendAll = (s: Client, io: ClientIO, settings: Settings, isProbe = false): 
 
 /** Records whether the target is, or can reach, a leader. */
 export const recordLeader = (s: Client, hasLeader: boolean): void => {
-  if (tracksCopies(s)) s.isLeaderless = !hasLeader;
+  s.isLeaderless = !hasLeader;
 };
 
 /** Switches to the server `target`, which may be the current one, and resends all pending requests to it. */
@@ -105,7 +105,7 @@ export const retry = (s: Client, io: ClientIO, settings: Settings): void => {
     s.heard = true;
     return;
   }
-  if (s.heard && s.isLeaderless !== true) {
+  if (s.heard && !s.isLeaderless) {
     retryOpening(s, io);
     retryMissingCommands(s, io, settings);
     retryRefusedQueries(s);

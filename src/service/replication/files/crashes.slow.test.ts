@@ -37,12 +37,12 @@ const scenarioWith = (options: ServiceOptions): Prepared => {
   };
 };
 
-/** A replica hears that all others keep files only when it restarts, so both kinds of snapshots meet. */
+/** Until it restarts, a replica believes that the others keep no files. So both kinds of snapshots meet. */
 const learnsAtRestart = (correct: ErasedModule) =>
   ({
     ...correct,
     start(s: { features: Map<number, string[]> }, io: { incarnation: number }) {
-      if (io.incarnation > 0) for (const peer of [0, 1, 2]) s.features.set(peer, ["keeps files"]);
+      for (const peer of [0, 1, 2]) s.features.set(peer, io.incarnation > 0 ? ["keeps files"] : []);
       correct.start!(s as never, io as never);
     },
   }) as unknown as ErasedModule;
@@ -92,7 +92,7 @@ const runs = runsOf(25, 1_000);
 
 describe.each([
   ["with checkpoints", scenarioWith({})],
-  ["in an upgrade", scenarioWith({ replica: { checkpoints: "announced" }, rules: { replica: learnsAtRestart } })],
+  ["in an upgrade", scenarioWith({ rules: { replica: learnsAtRestart } })],
 ])("a service with files %s", (_name, prepared) => {
   it("keeps its promises under torn files, bad reads, full disks and crashes", () => {
     const seen = new Set<string>();

@@ -15,7 +15,6 @@ const snapshotEvery = 5;
 /** A replica, and what its operator expects of it. */
 class Run {
   readonly log: PlayedLog;
-  readonly epochs: "always" | "announced" | undefined;
   readonly features = new Map<number, readonly string[]>();
   /** The pending operations: the index of their entry or the id of their request to the log, if they have one. */
   readonly operations = new Map<number, { readonly kind: string; readonly at: number }>();
@@ -28,10 +27,8 @@ class Run {
   #confirmedAt = 0;
   #last = 0;
 
-  constructor(draw: Draw) {
-    this.epochs = draw.pick("epochs", ["announced", "announced", "always", undefined] as const);
-    const replica = { snapshotEvery, ...(this.epochs && { epochs: this.epochs }) };
-    this.log = new PlayedLog(counterMachine, { replica, hashEvery: 4 });
+  constructor() {
+    this.log = new PlayedLog(counterMachine, { replica: { snapshotEvery }, hashEvery: 4 });
     this.log.node.indicate("log", "membership", configurationOf([0, 1], [2]), 0);
     for (const peer of peers) this.log.node.indicate("forwards", "deliver", peer, { kind: "ready" });
   }
@@ -47,17 +44,8 @@ class Run {
     return restore !== null && floor <= restore.after;
   }
 
-  get canRestore(): boolean {
-    return this.epochs !== undefined && peers.every((peer) => this.features.get(peer)?.includes(epochsFeature) ?? true);
-  }
-
   allKnow(feature: string): boolean {
     return peers.every((peer) => this.features.get(peer)?.includes(feature));
-  }
-
-  get usesEpochs(): boolean {
-    if (this.epochs === "always" || this.committedEpochs.length > 0) return true;
-    return this.canRestore && (this.restore !== null || this.allKnow(epochsFeature));
   }
 
   end(isOver: (operation: { kind: string; at: number }) => boolean, refusal: string | null): void {
@@ -81,7 +69,6 @@ class Run {
       const same = log.entries.filter(
         ({ term, entry }) => term === added.term && entry?.kind === "epoch" && entry.restore === restore,
       );
-      ensure(this.usesEpochs, "an epoch is logged only if every member can apply it");
       ensureEqual(added.entry.restore, this.isPending(this.restore) ? this.restore : null, "the restore of an epoch");
       ensureEqual(same.length, 1, "the epochs of a term");
       const stored = { kind: "command", command: added.entry };
@@ -96,7 +83,7 @@ class Run {
   /** A leader's epoch precedes its clients' entries, and has the pending restore. */
   expectEpoch(): void {
     const { entries, term, leader, refusal } = this.log;
-    if (leader !== 0 || refusal !== null || !this.usesEpochs) return;
+    if (leader !== 0 || refusal !== null) return;
     const epoch = entries.findLast((one) => one.term === term && one.entry?.kind === "epoch")?.entry;
     ensure(
       epoch?.kind === "epoch" && (!this.isPending(this.restore) || epoch.restore === this.restore),
@@ -110,8 +97,7 @@ class Run {
     if (isNew) this.restore = restore;
     log.take("forward");
     this.step(act);
-    const isPassedOn =
-      isNew && (log.leader ?? 0) !== 0 && (this.features.get(log.leader!)?.includes(epochsFeature) ?? true);
+    const isPassedOn = isNew && (log.leader ?? 0) !== 0;
     ensureEqual(
       log.take("forward"),
       isPassedOn ? [[log.leader, { kind: "restore", restore }]] : [],
@@ -125,10 +111,8 @@ class Run {
     const id = ++this.#last;
     const { kind } = action;
     const act = () => log.node.request("operate", id, action);
-    const isImplied = kind === "enable" && action.feature !== "other";
-    const isSupported =
-      kind === "restore" ? this.canRestore : kind !== "enable" || isImplied || this.allKnow(action.feature);
-    if (kind === "restore" && isSupported) {
+    const isSupported = kind !== "enable" || action.feature !== "other" || this.allKnow(action.feature);
+    if (kind === "restore") {
       this.operations.set(id, { kind, at: 0 });
       return this.declare(action.restore, act);
     }
@@ -186,6 +170,8 @@ class Run {
   query(consistency: string): void {
     const { log } = this;
     const isEmpty = consistency === "serializable" && log.committed === 0 && log.leader === null;
+    const withoutEpoch = log.leader === 0 ? "overloaded" : "not leader";
+    const served = this.committedEpochs.length > 0 ? "results" : withoutEpoch;
     const isStale = consistency === "linearizable" && this.isPending(this.restore);
     log.take("reply");
     this.step(() => log.node.request("receive", 1, { kind: "query", consistency, ids: [1], queries: [null] }));
@@ -193,7 +179,7 @@ class Run {
     const replies = log
       .take<[number, ToClient<unknown, unknown>]>("reply")
       .map(([, reply]) => ("why" in reply ? reply.why : reply.kind));
-    ensureEqual(replies, [isEmpty ? "not leader" : isStale ? "overloaded" : "results"], "the reply to a query");
+    ensureEqual(replies, [isEmpty ? "not leader" : isStale ? "overloaded" : served], "the reply to a query");
   }
 
   expectStatus(): void {
@@ -256,7 +242,7 @@ const drawAction = (draw: Draw): OperatorAction =>
 
 it("operations, epochs, restores, snapshots and the status follow the log and the features of the members", () => {
   forSeeds(150, (draw) => {
-    const run = new Run(draw);
+    const run = new Run();
     const { log } = run;
     const learn = (peer: number, features: readonly string[]): void => {
       run.features.set(peer, features);
@@ -275,12 +261,7 @@ it("operations, epochs, restores, snapshots and the status follow the log and th
     const refuse = (): void => {
       log.refusal = draw.pick("refusal", [null, null, "overloaded"] as const);
     };
-    const features = [
-      [],
-      [coordinationFeature],
-      [coordinationFeature, epochsFeature],
-      [coordinationFeature, epochsFeature],
-    ];
+    const features = [[], ["other"], ["other"]];
     const actions = [
       [10, () => run.operate(drawAction(draw))],
       [8, () => run.commit(draw.between("committed", 1, 3))],

@@ -73,6 +73,7 @@ class Run {
   readonly pending = new Map<number, Pending>();
   readonly slow = new Set<number>();
   readonly writes: string[] = [];
+  readonly #session: number;
   /** For each answer or part, whether the state machine saw its query for the first time. */
   readonly served: ("new" | "open")[] = [];
   readonly #hasLeft = new Set<number>();
@@ -84,7 +85,9 @@ class Run {
     this.log = new PlayedLog(machine, { replica: { holdMs, queriesMax, countMs: 1e9, passMs: 1e9 } });
     this.log.elect(0);
     this.log.node.request("receive", 9, { kind: "open", token: 1 });
-    this.step(() => this.log.commit());
+    this.log.commit();
+    this.#session = this.log.take<[number, { session: number }]>("reply")[0]![1].session;
+    this.step(() => undefined);
   }
 
   #onResult(id: number, number: number, result: Result, isLast: boolean): void {
@@ -153,7 +156,7 @@ class Run {
 
   write(key: string): void {
     const first = this.writes.length;
-    const run = { session: 2, doneBelow: first, first, count: 1, commands: encode([key]) };
+    const run = { session: this.#session, doneBelow: first, first, count: 1, commands: encode([key]) };
     this.step(() => this.log.node.request("receive", 9, { kind: "execute", run }));
     this.writes.push(key);
     this.step(() => this.log.commit());

@@ -122,7 +122,8 @@ class Run {
     ensureEqual(replies.map((reply) => "why" in reply && reply.why)[0] ?? null, expected, `the refusal of ${kind}`);
     const isLogged = leader === 0 && expected === null && refusal === null;
     ensureEqual(
-      entries.slice(length).map(({ entry }) => entry?.kind),
+      // If the log refused the epoch at the election, it comes with the first request.
+      entries.slice(length).flatMap(({ entry }) => (entry?.kind === "epoch" ? [] : entry?.kind)),
       isLogged ? [kind] : [],
       "the new entries",
     );

@@ -1,9 +1,7 @@
 import { assert } from "../../../model/index.ts";
-import { membersOf } from "../../consensus/raft/configuration.ts";
-import { epochsFeature, idOffsetMin, isPending, type Restore } from "../timeline.ts";
+import { idOffsetMin, isPending, type Restore } from "../timeline.ts";
 import { canForward } from "./forwarding.ts";
 import type { Replica, ReplicaIO, Settings } from "./replica-options.ts";
-import { everyMemberKnows } from "./replica-state.ts";
 
 /** The number of possible offsets. As many ids again fit between the highest offset and the largest safe integer. */
 const idOffsets = idOffsetMin / 2;
@@ -19,24 +17,11 @@ const drawIdOffset = (io: ReplicaIO): number => {
 };
 
 /**
- * Whether a restore can be declared: epochs must be enabled here, and no member may be known to lack support for them.
- * A member that has not been reached does not block the restore, since that member may be lost permanently.
- */
-export const canRestore = ({ configuration, features }: Replica, { epochs }: Settings): boolean =>
-  epochs !== undefined &&
-  membersOf(configuration).every((member) => features.get(member)?.includes(epochsFeature) !== false);
-
-const usesEpochs = (s: Replica, io: ReplicaIO, settings: Settings): boolean => {
-  if (s.timeline !== null || settings.epochs === "always") return true;
-  return canRestore(s, settings) && (s.restore !== null || everyMemberKnows(s, io.self, epochsFeature));
-};
-
-/**
  * Proposes the leader's epoch entry, once per term. No client request can be logged before this entry: if the log
  * rejects the entry, it also rejects the proposals that follow in the same step.
  */
 export const beginEpoch = (s: Replica, io: ReplicaIO, settings: Settings): void => {
-  if (s.epochRequest !== 0 || s.role !== "leader" || !usesEpochs(s, io, settings)) return;
+  if (s.epochRequest !== 0 || s.role !== "leader") return;
   s.epochRequest = ++s.lastId;
   const restore = isPending(s.restore, s.timeline) ? s.restore : null;
   const { policy } = settings;
@@ -45,10 +30,9 @@ export const beginEpoch = (s: Replica, io: ReplicaIO, settings: Settings): void 
 };
 
 /** Forwards a pending restore to the leader, since the operator may have declared it only at this follower. */
-export const forwardRestore = ({ restore, timeline, forwarding, leader, features }: Replica, io: ReplicaIO): void => {
+export const forwardRestore = ({ restore, timeline, forwarding, leader }: Replica, io: ReplicaIO): void => {
   if (!isPending(restore, timeline) || !canForward(forwarding, leader)) return;
-  if (features.get(leader)?.includes(epochsFeature) !== false)
-    io.forwards.send(leader, { kind: "restore", restore: restore! });
+  io.forwards.send(leader, { kind: "restore", restore: restore! });
 };
 
 /** Accepts a restore from the operator or from a follower. */

@@ -10,7 +10,14 @@ it("an address change succeeds once it is applied, and has an unknown outcome if
   const ends: unknown[] = [];
   const ignore = () => undefined;
   const up = { operated: (id: number, refusal: unknown) => ends.push([id, refusal]) };
-  const io = { self: 0, up, log: { propose: ignore }, timers: { count: { set: ignore, cancel: ignore } } };
+  const io = {
+    self: 0,
+    up,
+    random: () => 0,
+    clock: () => 0,
+    log: { propose: ignore },
+    timers: { count: { set: ignore, cancel: ignore } },
+  };
   const handle = (port: string, name: string, ...args: unknown[]) =>
     Reflect.apply(upon[port]![name]!, null, [s, io, ...args]);
   const address = { kind: "address", member: 2, address: null };

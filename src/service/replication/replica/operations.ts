@@ -1,7 +1,7 @@
 import type { NodeId } from "../../../model/index.ts";
 import { coordinationFeature, hashCostsFeature } from "../entry.ts";
 import { isPending, type Restore } from "../timeline.ts";
-import { canRestore, takeRestore } from "./epochs.ts";
+import { takeRestore } from "./epochs.ts";
 import type { Replica, ReplicaIO, Settings } from "./replica-options.ts";
 import type { OperationRefusal, OperatorAction } from "./replica-port.ts";
 import { everyMemberKnows } from "./replica-state.ts";
@@ -18,8 +18,7 @@ const enable = (s: Replica, io: ReplicaIO, request: number, feature: string): vo
   io.log.propose(request, { kind: "enable", timeMs: s.timeMs, feature });
 };
 
-const declareRestore = (s: Replica, io: ReplicaIO, settings: Settings, request: number, restore: Restore): void => {
-  if (!canRestore(s, settings)) return endOperation(s, io, request, "unsupported");
+const declareRestore = (s: Replica, io: ReplicaIO, settings: Settings, restore: Restore): void => {
   takeRestore(s, io, settings, restore);
   endRestores(s, io);
 };
@@ -37,7 +36,7 @@ export const operate = (s: Replica, io: ReplicaIO, settings: Settings, id: numbe
   if (operation.kind === "transfer") io.log.transferLeadership(request, operation.to);
   else if (operation.kind === "change members") io.log.changeMembers(request, operation.change);
   else if (operation.kind === "enable") enable(s, io, request, operation.feature);
-  else if (operation.kind === "restore") declareRestore(s, io, settings, request, operation.restore);
+  else if (operation.kind === "restore") declareRestore(s, io, settings, operation.restore);
   else {
     const { member, address } = operation;
     io.log.propose(request, { kind: "address", timeMs: s.timeMs, member, address });

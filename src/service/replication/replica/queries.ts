@@ -17,6 +17,16 @@ const hasRoom = ({ queries, schedule }: Replica, queriesMax: number, { client, i
   return excess <= queriesMax / 10 && (schedule.readers.get(client)?.size ?? 0) + ids.length <= queriesMax / 1_000;
 };
 
+/**
+ * Passes queries to the state machine, but not before the first epoch. That epoch brings the leader's policy, without
+ * which the store would refuse a query about leases as malformed. Clients retry.
+ */
+const askInEpoch = (s: Replica, io: ReplicaIO, asked: QueryBatch<unknown>): void => {
+  if (s.timeline !== null) ask(s, io, asked);
+  else if (s.role === "leader") refuseQueries(s, io, asked.client, asked.ids, "overloaded", null);
+  else refuseQueries(s, io, asked.client, asked.ids, "not leader", s.leader);
+};
+
 /** Accepts a client's queries. Linearizable ones first wait for a read index from the log. */
 export const queueQueries = (
   s: Replica,
@@ -32,7 +42,7 @@ export const queueQueries = (
   if (!isLinearizable) {
     // A replica that has just started has an empty state, which is older than what it served before the restart.
     if (s.applied === 0 && s.leader === null) return refuseQueries(s, io, client, ids, "not leader", null);
-    return ask(s, io, asked);
+    return askInEpoch(s, io, asked);
   }
   s.queries += ids.length;
   s.batch.push(asked);
@@ -57,7 +67,7 @@ export const onReadReady = (s: Replica, io: ReplicaIO, id: number): void => {
   for (const asked of batch) {
     if (asked.isProgress === true) continue;
     if (isStale) refuseQueries(s, io, asked.client, asked.ids, "overloaded", null);
-    else ask(s, io, asked);
+    else askInEpoch(s, io, asked);
   }
 };
 

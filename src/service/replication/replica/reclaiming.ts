@@ -6,10 +6,9 @@
  */
 import type { DiskSpace } from "../../../model/files/disk-space.ts";
 import type { StateMeasure } from "../apply/host-options.ts";
-import { spaceReportsFeature } from "../entry.ts";
 import { lacksState } from "./repair.ts";
 import type { Replica, ReplicaIO, Settings } from "./replica-options.ts";
-import { everyMemberKnows, snapshotInterval } from "./replica-state.ts";
+import { snapshotInterval } from "./replica-state.ts";
 import { abandonSnapshot, beginSnapshot, maySnapshot, takesCheckpoints } from "./snapshots.ts";
 import {
   diskSpaceOf,
@@ -22,7 +21,7 @@ import {
 } from "./space.ts";
 
 /**
- * The number of space checks in one `passMs`, which by default gives one check a second. While the disk has plenty of
+ * The number of space checks in one `passMs`, which by default gives one check a second, but at most one in `countMs`. While the disk has plenty of
  * space, only one of these checks may begin a checkpoint.
  */
 const checksPerDecision = 15;
@@ -47,15 +46,16 @@ const unusedWorth = 4;
 const cleaningShare = 1 / 8;
 const cleaningFloorsMax = 32;
 
-const setTimer = ({ space }: Replica, io: ReplicaIO, { passMs }: Settings): void =>
-  io.timers.space.set(passMs / checksPerDecision / (space!.hurry === "no" ? 1 : hurryFactor));
+const setTimer = ({ space }: Replica, io: ReplicaIO, { passMs, countMs }: Settings): void => {
+  const checkMs = Math.max(countMs, passMs / checksPerDecision);
+  io.timers.space.set(space!.hurry === "no" ? checkMs : checkMs / hurryFactor);
+};
 
 /** The periodic space check. It asks the state machine for its sizes, and continues in `onMeasured`. */
 export const checkSpace = (s: Replica, io: ReplicaIO, settings: Settings): void => {
   noticeSpace(s, io, settings);
   setTimer(s, io, settings);
-  const isShared = s.configuration.voters.length > 0 && everyMemberKnows(s, io.self, spaceReportsFeature);
-  io.machine.measure!(isShared ? [spaceReportsFeature] : []);
+  io.machine.measure!();
 };
 
 /** Starts the periodic space checks when the replica starts, if the host reports its disk space. */
@@ -156,15 +156,4 @@ export const onMeasured = (s: Replica, io: ReplicaIO, settings: Settings, measur
     if (space.idleChecks > checksPerDecision) abandonSnapshot(s, io);
   }
   if (space.checks % checksPerDecision === 0) space.weightBefore = s.weight;
-};
-
-/**
- * Replaces the periodic check on hosts that don't report their space. Most simulated hosts don't, and adding a timer
- * would change the runs of their seeds. The `pass` entry that an idle leader logs every `passMs` takes the timer's
- * place, and any unused file counts as enough gain.
- */
-export const onPassWithoutSpace = (s: Replica, io: ReplicaIO, settings: Settings, index: number): void => {
-  if (s.space !== undefined || s.takingAt !== null || !takesCheckpoints(s, io, settings)) return;
-  const isLong = s.weight - s.snapshotWeight >= quietShare * snapshotInterval(s, settings.snapshotEvery);
-  if ((isLong || s.hasUnusedFiles === true) && maySnapshot(s, io, settings)) beginSnapshot(s, io, settings, index);
 };

@@ -70,17 +70,8 @@ export interface ReplicaOptions {
   readonly memoryBytes?: number;
   /** The state machine's `policy` at this replica. As leader, the replica writes it to the log. */
   readonly policy?: unknown;
-  /**
-   * When leaders begin their terms with an epoch entry, which keeps ids unique across restores: `always`, or once every
-   * member has `announced` support for such entries. By default, leaders do so only if the log already has an epoch
-   * entry.
-   */
-  readonly epochs?: "always" | "announced";
-  /**
-   * For a state machine with files, when snapshots refer to the files instead of copying their content: `always` (the
-   * default), or once every member has `announced` support for that.
-   */
-  readonly checkpoints?: "always" | "announced" | undefined;
+  /** Whether the state machine keeps data in files, so that snapshots can refer to the files instead of copying them. */
+  readonly keepsFiles: boolean;
   readonly rules?: Partial<ReplicaRules>;
 }
 

@@ -31,15 +31,11 @@ export interface ReplicaStatus {
   readonly waiting: number;
   /** The first index at which another replica's state was found to differ, or null. */
   readonly divergedAt: number | null;
-  /**
-   * The size of the state. Null if the state machine reports none. Releases before 0.2.0 omit this field and the next.
-   */
+  /** The size of the state. Null if the state machine reports none. */
   readonly stateSize?: StateSize | null;
-  /**
-   * The number of watches and other held queries of the replica's clients. Absent with PBFT, and before release 0.3.0.
-   */
+  /** The number of watches and other held queries of the replica's clients. Absent with PBFT. */
   readonly watches?: number;
-  /** How often the replica has learned of a new leader since its start. Absent with PBFT, and before release 0.4.0. */
+  /** How often the replica has learned of a new leader since its start. Absent with PBFT. */
   readonly leaderChanges?: number;
   /**
    * The damage that the replica is repairing. Absent if its disk is undamaged. `rewrite` means that the replica replaces
@@ -54,11 +50,9 @@ export interface ReplicaStatus {
   readonly behindForSpace?: boolean;
   /** The replica has fallen behind because of a full disk or a repair, and answers no reads until it has caught up. */
   readonly catchesUp?: boolean;
-  /**
-   * Distinguishes this cluster from an earlier one with the same name. Absent until every replica runs 0.3.0 or later.
-   */
+  /** Distinguishes this cluster from an earlier one with the same name. Absent before the first epoch, and with PBFT. */
   readonly origin?: number;
-  /** The cluster was restored from a backup or a copy of etcd. Absent before release 0.4.0. */
+  /** The cluster was restored from a backup or a copy of etcd. */
   readonly isRestored?: true;
 }
 

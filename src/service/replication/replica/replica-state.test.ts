@@ -9,7 +9,7 @@ it("a feature is used only once every voter and learner has announced it", () =>
   expect(knows("chunks")).toBe(false);
   replica.features.set(2, ["chunks", "relay"]);
   expect([knows("chunks"), knows("relay")]).toEqual([true, false]);
-  // The member restarted with an older release.
+  // The member restarted with the previous release.
   replica.features.set(1, []);
   expect(knows("chunks")).toBe(false);
 });

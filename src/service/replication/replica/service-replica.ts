@@ -11,7 +11,7 @@ import { onLeadership } from "./leadership.ts";
 import { endApplied, endOperation, operate } from "./operations.ts";
 import { onReadReady, onReadRefused, requestReadIndex } from "./queries.ts";
 import { onForwardMessage, onLeft, receive } from "./receive.ts";
-import { checkSpace, hurry, onMeasured, onPassWithoutSpace, watchSpace } from "./reclaiming.ts";
+import { checkSpace, hurry, onMeasured, watchSpace } from "./reclaiming.ts";
 import { onRepairing } from "./repair.ts";
 import {
   type Replica,
@@ -81,7 +81,6 @@ const machineHandlers = (settings: Settings): Handlers["machine"] => ({
     onApplied(s, io, settings, index, entry, end);
     endApplied(s, io, index);
     countEntry(s, io, settings, index, entry);
-    if (entry.kind === "pass") onPassWithoutSpace(s, io, settings, index);
   },
   hashed: onHashed,
   hashNow: reportStatus,
@@ -129,7 +128,7 @@ export const serviceReplica = <Command, Answer, Query, Result>(
     init: newReplica,
     disk: { files: hostFiles },
     start(s, io) {
-      if (settings.checkpoints !== undefined) openFiles(io);
+      if (settings.keepsFiles) openFiles(io);
       watchSpace(s, io, settings);
     },
     settled(s, io) {
@@ -146,9 +145,8 @@ export const serviceReplica = <Command, Answer, Query, Result>(
         askStatus: (_s, io) => io.machine.askHash(),
         takeCommands: (s, io, takes) => onDiskSpace(s, io, settings, takes),
         freeSpace: (s, io) => hurry(s, io, settings),
-        learnFeatures(s, io, peer, features) {
+        learnFeatures(s, _io, peer, features) {
           s.features.set(peer, features);
-          if (peer !== io.self) io.log.learnFeatures?.(peer, features);
         },
         operate: (s, io, id, operation) => operate(s, io, settings, id, operation),
         prepareStop: (s, io) => prepareStop(s, io, settings),
@@ -191,8 +189,7 @@ export const serviceReplica = <Command, Answer, Query, Result>(
       },
       timer: {
         count(s, io) {
-          // Try again to start an epoch: the last member that lacked the feature may have been upgraded since the
-          // election.
+          // The log may have refused the epoch at the election, for example because its tail was full.
           beginEpoch(s, io, settings);
           recordUrls(s, io);
           countTime(s, io, settings);

@@ -18,6 +18,8 @@ const replica = () => {
   };
   const io = {
     self: 0,
+    random: () => 0,
+    clock: () => 0,
     timers: { count: { set: (ms: number) => delaysMs.push(ms), cancel: ignore } },
     machine: { apply: ignore },
     log: { propose: (_id: number, entry: Entry) => commit(entry) },

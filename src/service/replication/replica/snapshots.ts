@@ -1,11 +1,13 @@
 import type { LocalFiles } from "../../../model/files/checked-file.ts";
+import type { NodeId } from "../../../model/index.ts";
+import { membersOf } from "../../consensus/raft/configuration.ts";
 import type { SnapshotChunk } from "../apply/service-snapshot.ts";
 import type { Entry } from "../entry.ts";
 import { keepsFilesFeature } from "../entry.ts";
 import { plainBytes } from "../plain-bytes.ts";
 import { endRestores } from "./operations.ts";
 import type { Replica, ReplicaIO, Settings } from "./replica-options.ts";
-import { everyMemberKnows, snapshotInterval, weightOf } from "./replica-state.ts";
+import { snapshotInterval, weightOf } from "./replica-state.ts";
 import { diskSpaceOf } from "./space.ts";
 import { adoptUrls } from "./url-records.ts";
 
@@ -19,15 +21,18 @@ export const openFiles = (io: ReplicaIO): void => {
   io.machine.openFiles!();
 };
 
+/** Whether a member is known to run a version of the state machine without files, which can't restore a checkpoint. */
+const hasMemberWithoutFiles = ({ configuration, features }: Replica, self: NodeId): boolean =>
+  membersOf(configuration).some(
+    (member) => member !== self && features.get(member)?.includes(keepsFilesFeature) === false,
+  );
+
 /**
- * Whether snapshots are checkpoints, which refer to files instead of copying them. The log and every member must
- * support that. After its first checkpoint a replica can't go back to copies, so an unreachable member doesn't matter
- * from then on.
+ * Whether snapshots are checkpoints, which refer to files instead of copying them. After its first checkpoint, a replica
+ * can't go back to copies.
  */
-export const takesCheckpoints = (s: Replica, io: ReplicaIO, { checkpoints }: Settings): boolean =>
-  checkpoints !== undefined &&
-  io.log.sweepFiles !== undefined &&
-  (checkpoints === "always" || s.hasCheckpoint === true || everyMemberKnows(s, io.self, keepsFilesFeature));
+export const takesCheckpoints = (s: Replica, io: ReplicaIO, { keepsFiles }: Settings): boolean =>
+  keepsFiles && io.log.sweepFiles !== undefined && (s.hasCheckpoint === true || !hasMemberWithoutFiles(s, io.self));
 
 /**
  * For every `bytesPerCommand` bytes of its commands, an entry counts as one more command towards the next checkpoint.

@@ -8,7 +8,6 @@ import type { DiskSpace } from "../../../model/files/disk-space.ts";
 import { equal, type NodeId } from "../../../model/index.ts";
 import { membersOf } from "../../consensus/raft/configuration.ts";
 import { raftRules } from "../../consensus/raft/raft-rules.ts";
-import { spaceReportsFeature } from "../entry.ts";
 import type { SpaceReport } from "./forwarding.ts";
 import type { Replica, ReplicaIO, Settings } from "./replica-options.ts";
 import { setDiskSpace } from "./replica-state.ts";
@@ -42,9 +41,7 @@ export const slackBytesOf = (s: Replica, disk: DiskSpace): number => spareBytesO
 const logBytesOf = ({ isLow, reserveBytes, floorBytes }: DiskSpace): number =>
   isLow ? reserveBytes - floorBytes : ample;
 
-/**
- * A connected replica that sends no report has space, or runs a release without reports. Both count as having space.
- */
+/** A connected replica that sends no report has space. */
 const reportOf = ({ space, forwarding }: Replica, node: NodeId): SpaceReport =>
   space!.reports.get(node) ?? (forwarding.ready.includes(node) ? withSpace : unreachable);
 
@@ -80,12 +77,12 @@ export const weighReports = (s: Replica, io: ReplicaIO, { rules }: Settings): vo
  * space.
  */
 export const reportSpace = (s: Replica, io: ReplicaIO): void => {
-  const { space, configuration, features } = s;
+  const { space, configuration } = s;
   if (space === undefined) return;
   const disk = diskSpaceOf(io);
   const report = { isLow: s.isFull, spareBytes: spareBytesOf(s, disk), logBytes: logBytesOf(disk) };
   for (const peer of membersOf(configuration)) {
-    if (peer === io.self || features.get(peer)?.includes(spaceReportsFeature) !== true) continue;
+    if (peer === io.self) continue;
     if (equal(report, space.reported.get(peer) ?? withSpace)) continue;
     space.reported.set(peer, report);
     io.forwards.send(peer, { kind: "space", ...report });

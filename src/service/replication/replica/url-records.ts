@@ -1,8 +1,7 @@
 import type { NodeId } from "../../../model/index.ts";
 import { membersOf } from "../../consensus/raft/configuration.ts";
-import { type ClientUrls, clientUrlsFeature, etcdUrlAmong, isEtcdFeature } from "../client-urls.ts";
+import { type ClientUrls, etcdUrlAmong, isEtcdFeature } from "../client-urls.ts";
 import type { Replica, ReplicaIO } from "./replica-options.ts";
-import { everyMemberKnows } from "./replica-state.ts";
 
 /** The etcd URLs in which the members' announcements differ from the log. Null removes a member's URL. */
 const changedUrls = ({ configuration, features, forwarding, urls }: Replica, self: NodeId): ClientUrls => {
@@ -21,18 +20,13 @@ const changedUrls = ({ configuration, features, forwarding, urls }: Replica, sel
   return changed;
 };
 
-/**
- * Whether the leader may begin to log `urls` entries. After the first such entry, no replica can go back to an older
- * release. So only a cluster that needs the URLs, because it has an etcd listener, ever logs them.
- */
-const mayBeginRecords = (s: Replica, self: NodeId): boolean =>
-  membersOf(s.configuration).some((member) => s.features.get(member)?.some(isEtcdFeature)) &&
-  everyMemberKnows(s, self, clientUrlsFeature);
+const hasEtcdListener = ({ configuration, features }: Replica): boolean =>
+  membersOf(configuration).some((member) => features.get(member)?.some(isEtcdFeature));
 
 /** On the leader, logs the URLs that have changed. At most one such entry is pending at a time. */
 export const recordUrls = (s: Replica, io: ReplicaIO): void => {
   if (s.role !== "leader" || s.urlsProposal?.term === s.term) return;
-  if (s.urls === undefined && !mayBeginRecords(s, io.self)) return;
+  if (s.urls === undefined && !hasEtcdListener(s)) return;
   const changed = changedUrls(s, io.self);
   if (s.urls !== undefined && changed.size === 0) return;
   s.urlsProposal = { request: ++s.lastId, term: s.term };

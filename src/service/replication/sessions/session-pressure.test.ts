@@ -5,6 +5,10 @@ import { keyValueMachine } from "../../store/kv/key-value-machine.ts";
 import type { Entry } from "../entry.ts";
 import { replicatedService } from "../replicated-service.ts";
 import type { ToClient } from "../service-messages.ts";
+import { idOffsetMin } from "../timeline.ts";
+
+/** A session is named after its entry, and the epoch is the first entry. */
+const sessionOf = (token: number): number => idOffsetMin + 1 + token;
 
 type Box = Parameters<NodeHost["arm"]>[0];
 
@@ -20,7 +24,8 @@ const leader = () => {
   const arm = (box: Box): void => {
     counting = box;
   };
-  const host = { write: nothing, arm, disarm: nothing, wantSettled: nothing, clock: () => 0, mark: nothing };
+  const zero = (): number => 0;
+  const host = { write: nothing, arm, disarm: nothing, wantSettled: nothing, clock: zero, random: zero, mark: nothing };
   const service = replicatedService(keyValueMachine(), { limits: { sessionsMax: 3, expiryMs: 60_000 } });
   const own = stack(
     logOfOne((entry) => log.push(entry)),
@@ -53,12 +58,12 @@ const leader = () => {
 describe("a full session table", () => {
   it("a full session table evicts the longest idle session through a log entry", () => {
     const { open, pass, log } = leader();
-    for (const token of [1, 2, 3]) expect(open(token)).toMatchObject({ kind: "opened", session: token });
+    for (const token of [1, 2, 3]) expect(open(token)).toMatchObject({ kind: "opened", session: sessionOf(token) });
     pass(6);
     log.length = 0;
     expect([open(4), open(5)]).toMatchObject([{ kind: "opened" }, { kind: "opened" }]);
     const opened = { kind: "open" };
-    const ended = (session: number) => ({ kind: "close", session });
+    const ended = (token: number) => ({ kind: "close", session: sessionOf(token) });
     expect(log).toMatchObject([opened, ended(1), opened, opened, ended(2), opened]);
   });
 

@@ -7,17 +7,14 @@ const heavy = 5_000_000;
 
 /** A replica whose commands are numbers: the size of the answer in bytes. The command 0 is a keep-alive. */
 const replicaOfZeros = () =>
-  new SteppedReplica(
-    {
-      name: "zeros",
-      version: 1,
-      init: () => ({}),
-      apply: (_state, length: number) => new Uint8Array(length),
-      isKeepAlive: (length) => length === 0,
-      query: () => null,
-    },
-    { replica: { epochs: "always" } },
-  );
+  new SteppedReplica({
+    name: "zeros",
+    version: 1,
+    init: () => ({}),
+    apply: (_state, length: number) => new Uint8Array(length),
+    isKeepAlive: (length) => length === 0,
+    query: () => null,
+  });
 
 it("an expensive command delays only its own session, whose commands stay in order", () => {
   const replica = replicaOfZeros();
@@ -40,7 +37,7 @@ it("an answer above answerBytesMax fails at once", () => {
 });
 
 it("a throttled session can still grant and renew leases, but must wait to revoke one", () => {
-  const replica = new SteppedReplica(storeMachine(), { replica: { epochs: "always" } });
+  const replica = new SteppedReplica(storeMachine());
   replica.request("operate", 1, { kind: "enable", feature: "coordination" });
   replica.execute(1, [{ kind: "put", key: "a", value: new Uint8Array(1_500_000) }]);
   const get = { kind: "range", key: "a", asArrays: true } as const;

@@ -2,7 +2,7 @@ import type { ClientSession, SessionLimits } from "./client-sessions.ts";
 
 /*
  * A leaky bucket for the expensive commands of each session. It drains by the time in the log, so all replicas defer
- * the same commands. A deferred command is refused as "overloaded", which clients of every release retry.
+ * the same commands. A deferred command is refused as "overloaded", which clients retry.
  *
  * Keep-alives, such as lease renewals, are never deferred. But a client that has reached its limit of pending commands
  * can't send them. So the bucket of such a client drains faster until the client is below that limit.

@@ -20,14 +20,11 @@ const endOf = (answer: () => unknown): End => {
   }
 };
 
-/**
- * The largest message to a client, minus room for its envelope. The limit is as high as possible, because clients of
- * 0.2.0 fail on deferred queries.
- */
+/** The largest message to a client, minus room for its envelope. */
 const answerBytesMax = 64 * 1024 * 1024 - 64 * 1024;
 /**
- * No query is deferred while the result is smaller than this. Small results are cached in the replicated state, so they
- * must equal the results that release 0.2.0 computes, which defers nothing.
+ * No query is deferred while the result is smaller than this. Small results are cached in the replicated state, so
+ * stored batches must replay to the same small results.
  */
 const deferringBytesMin = 8 * 1024 * 1024;
 

@@ -5,7 +5,7 @@ import { featureNames } from "../../host/transport/features.ts";
 import { etcdFeatures } from "../../replication/client-urls.ts";
 import { keepsFilesFeature } from "../../replication/entry.ts";
 import { featureOfStored, replicatedService, type ServiceOptions } from "../../replication/index.ts";
-import { plainBytes } from "../../replication/plain-bytes.ts";
+import { logOptions } from "../../replication/log-options.ts";
 import { keyValueMachine } from "../../store/index.ts";
 import { etcdUrlOf } from "../config/etcd-configuration.ts";
 import type { ReplicaObserver } from "../log/replica-observer.ts";
@@ -18,30 +18,13 @@ import { reportingAccess } from "./stored-access.ts";
 import type { ReplicaPort } from "./waiting-replica.ts";
 import { watchedMachine } from "./watched-machine.ts";
 
+/** A killed leader is noticed by its closed connections, long before this timeout. */
 const electionTimeoutMsDefault = 1_000;
 /**
  * How much of the log stays in memory. It exceeds what Raft has in flight to a follower or keeps behind a snapshot, so
  * a healthy cluster never reads its log from the disk.
  */
 const residentBytesMax = 12 * 1024 * 1024;
-
-/**
- * Timeouts of Raft in production. A killed leader is noticed by its closed connections, long before the election
- * timeout.
- */
-const raftTimes = (electionTimeoutMs: number) =>
-  ({
-    electionTimeoutMs,
-    // Short enough that a leader with a stalled disk is replaced before its clients time out, by default after 10 s.
-    diskPatienceMs: 3 * electionTimeoutMs,
-    heartbeatMs: 100,
-    commitPatienceMs: 5,
-    // When a leader's connections close, the replicas start their elections this far apart, so that the first candidate
-    // can win. If the next replica starts an election nevertheless, it yields.
-    hastyStepMs: 10,
-    // Longer than `hastyStepMs`, since a process that has just started is slow.
-    startStepMs: 100,
-  }) as const;
 
 /** What the protocol between the replicas adds to the options of the host. */
 export type ConsensusOptions = Pick<
@@ -66,18 +49,15 @@ const ownService = (
 /** A replica that agrees with the others by Raft. */
 export const raftHostOptions = (
   { configuration, service, raft: options, founds, storage }: ReplicaServerOptions,
-  { needsEpochs }: DirectoryMarks,
+  _marks: DirectoryMarks,
   onStoredAccess: (stored: StoredAccess) => void,
   observer: ReplicaObserver,
 ): ConsensusOptions => {
   const { voters, snapshotEvery } = configuration;
-  const times = raftTimes(options?.electionTimeoutMs ?? configuration.electionTimeoutMs ?? electionTimeoutMsDefault);
+  const electionTimeoutMs = options?.electionTimeoutMs ?? configuration.electionTimeoutMs ?? electionTimeoutMsDefault;
   const kept = snapshotEvery === undefined ? {} : { entriesKept: Math.ceil(snapshotEvery / 2) };
   const plain = raft<unknown, unknown>({
-    ...times,
-    bytesOf: plainBytes,
-    repairs: "announced",
-    keepsMajority: true,
+    ...logOptions(electionTimeoutMs),
     ...kept,
     ...options,
     voters,
@@ -88,11 +68,9 @@ export const raftHostOptions = (
   });
   const keepsFiles = service.machine.onVolume !== undefined && (storage?.files ?? nodeFiles).readNow !== undefined;
   const replica = {
-    epochs: needsEpochs ? "always" : "announced",
-    checkpoints: "announced",
     memoryBytes: service.options.replica?.memoryBytes ?? memoryForState(memoryLimits()),
     ...(snapshotEvery !== undefined && { snapshotEvery }),
-  } as const;
+  };
   return {
     stack: ownService(service, replica, observer).replica(log as never, undefined, hostSessions("forward")),
     ...(voters.length === 0 ? {} : { founding: { voters, founds: founds === true } }),

@@ -65,7 +65,7 @@ export interface AccessQuery {
 
 /** Why a change or a question is refused, although its sender has the right to it. */
 export type ManagementRefusal =
-  /** Every change is also refused as malformed while a member may run an older release. */
+  /** Every change is also refused as malformed before the first epoch. */
   | "malformed"
   | "empty user name"
   | "empty role name"

@@ -39,7 +39,7 @@ const secured = (): HostedStore => {
   return store;
 };
 
-it("takes a hash with a cost for malformed, as 0.3.0 does, until the log has enabled such hashes", () => {
+it("takes a hash with a cost for malformed until the log has enabled such hashes", () => {
   const store = secured();
   const set = (cost: string) =>
     change(store, { kind: "set password", user: "a/b", password: `${hashWith("b")}$${cost}` });

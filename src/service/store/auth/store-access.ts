@@ -33,10 +33,7 @@ export const endTokens = ({ coordination }: KeyValueState): void => {
   if (coordination?.access !== undefined) coordination.access = { ...coordination.access, tokens: noAccess.tokens };
 };
 
-/**
- * Enables password hashes that record their cost. Every release that supports them supports leases and watches too, so
- * this enables those as well.
- */
+/** Enables password hashes that record their cost. The state keeps this beside the leases, so it enables those too. */
 export const acceptHashCosts = (state: KeyValueState): void => {
   enableCoordination(state);
   state.coordination!.hasHashCosts = true;

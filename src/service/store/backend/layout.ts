@@ -52,7 +52,7 @@ export interface Layout {
    */
   readonly checkpointChunkBytes: number;
   readonly checkpointChunkSegments: number;
-  /** The most keys in a leaf of a portable snapshot. Older releases turn it into a node of their tree, of at most 32. */
+  /** The most keys in a leaf of a portable snapshot. The format allows at most 32. */
   readonly portableLeafKeys: number;
   /** A chunk of a portable snapshot ends with the leaf that reaches this size. */
   readonly portableChunkBytes: number;

@@ -13,8 +13,7 @@ import {
 
 /**
  * Follows the changes after the last complete revision. Only the client knows how far a watch has come, so any replica
- * can take the watch over. A partly received revision is requested again from its start, because replicas before 0.3.0
- * can't continue within a revision.
+ * can take the watch over. A partly received revision is requested again from its start.
  */
 export const subscribe = (s: CoordinatorState, io: CoordinatorIO, id: number): void => {
   const watcher = s.watches.get(id);

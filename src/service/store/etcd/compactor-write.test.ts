@@ -42,7 +42,7 @@ it.each([
   ["passes a full quota", 2, [clientUrlsFeature], "done"],
   ["passes if locks have used up their reserve", 20, [clientUrlsFeature], "done"],
   ["is refused beyond its own reserve", 36, [clientUrlsFeature], "refused"],
-  ["is refused in a log that release 0.3.0 may apply", 2, [], "refused"],
+  ["is refused before the log's first entry with etcd URLs", 2, [], "refused"],
 ])("the compactor's write %s", (_what, mebibytes, features, kind) => {
   const store = fullStore(mebibytes, features);
   expect(store.apply(writeAt(0))).toMatchObject({ kind });

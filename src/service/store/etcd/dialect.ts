@@ -17,8 +17,8 @@ export type AnyResult =
 export const isEtcd = (request: unknown): request is { readonly dialect: "etcd" } =>
   (request as { readonly dialect?: unknown } | null | undefined)?.dialect === "etcd";
 
-/** Whether the log has an epoch. From then on, every replica knows the dialect. */
-export const isUpgraded = ({ history }: KeyValueState): boolean => history !== null && history.policy !== null;
+/** Whether the log has an epoch. The first one brings a policy. */
+export const hasEpoch = ({ history }: KeyValueState): boolean => history !== null && history.policy !== null;
 
 /** etcd's bounds of a time to live. */
 export const etcdTtlMs = { min: 2_000, max: 9_000_000_000_000 } as const;

@@ -97,7 +97,7 @@ export type EtcdRefusal =
   | "ttl too large"
   /** An operation is inside more than `depthMax` transactions. */
   | "too deep"
-  /** A member may still run an older release, or the first leader has not logged its epoch yet. */
+  /** The log has no epoch yet. */
   | "not upgraded";
 
 export interface EtcdRefused {

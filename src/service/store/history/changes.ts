@@ -24,10 +24,7 @@ import {
 import { sparseChanges } from "./sparse-changes.ts";
 import { tombstoneFor, type Version, versionAt } from "./versions.ts";
 
-/**
- * The limits of a result for a client that doesn't accept split revisions. Release 0.2.0 kept no more history than
- * this.
- */
+/** The limits of a result for a request without `skip`, which needs whole revisions. */
 const wholeEventsMax = 110_000;
 const wholeBytesMax = 41_943_040;
 const wholeScannedMax = wholeEventsMax + wholeBytesMax / keyBytesPerScan;

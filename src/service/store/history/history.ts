@@ -63,10 +63,7 @@ export interface History {
   revisionWeight: number;
   readonly changesMax: number;
   readonly bytesMax: number;
-  /**
-   * Null while replicas of older releases may apply the log. The history is then trimmed exactly as those releases trim
-   * it.
-   */
+  /** Null before the first epoch. The history is then trimmed by `changesMax` and `bytesMax` alone. */
   policy: Policy | null;
   readonly log: Stream;
   /** The files of the change log, oldest first. */
@@ -138,8 +135,8 @@ export const addCounts = (
   history.memory += sign * memory;
 };
 
-/** Release 0.2.0 has these bounds for a segment. */
-const releasedBytesMax = 65_536;
+/** The bounds of a segment without a policy. Stored logs must replay to the same segments. */
+const bytesMaxWithoutPolicy = 65_536;
 const segmentsMin = 100;
 /** The limits of a segment under a policy. They are low because a snapshot reads a segment in one step. */
 const segmentBytesMax = 1_048_576;
@@ -149,7 +146,7 @@ const segmentsPerBound = 16;
 
 const isFull = ({ open, policy, changesMax }: History, bytes: number, timeMs: number): boolean => {
   if (open.changes * segmentsMin >= changesMax) return true;
-  if (policy === null) return open.bytes + bytes > releasedBytesMax;
+  if (policy === null) return open.bytes + bytes > bytesMaxWithoutPolicy;
   if (policy.ms > 0 && (timeMs - open.firstMs) * segmentsPerBound > policy.ms) return true;
   return (
     open.bytes + bytes > segmentBytesMax ||
@@ -197,7 +194,7 @@ export const countChange = (history: History, bytes: number, memory: number, tim
 
 /**
  * Whether deleting `count` keys, with `bytes` of keys and values, clears the whole history. Without a policy, a
- * deletion that exceeds the history's limits does that, as in release 0.2.0.
+ * deletion that exceeds the history's limits does that.
  */
 export const overflows = (history: History | null, count: number, bytes: number): boolean =>
   history?.policy === null && (count > history.changesMax || bytes > history.bytesMax);

@@ -19,7 +19,7 @@ const isReadable = (store: HostedStore, revision: number) => store.query({ key: 
 const watch = (prefix: string, after: number): ChangesRequest => ({ kind: "changes", keys: prefixKeys(prefix), after });
 
 describe("retention", () => {
-  it("by default keeps ten minutes, and after that no less than 0.2.0 kept", () => {
+  it("by default keeps ten minutes, and after that no less than without a policy", () => {
     const store = new HostedStore({ changesMax: 100 }).adopt();
     repeat(500, () => store.apply(put("a")));
     store.passTime(600_000);
@@ -92,7 +92,7 @@ describe("retention", () => {
     }
   });
 
-  it("counts the history from before an upgrade as new", () => {
+  it("counts the history from before the first epoch as new", () => {
     const store = new HostedStore({ retention: { ms: 1_000 } });
     repeat(10, () => store.apply({ kind: "put", key: "a", value: "" }, false));
     store.passTime(5_000);

@@ -3,7 +3,6 @@
  * newest file. Only the index refers to those values, so the records of the change log never need an update. The old
  * file is removed once the history has dropped the replaced values in it too.
  */
-import { spaceReportsFeature } from "../../replication/entry.ts";
 import { type Cell, cellOf, locationIn } from "../backend/cell.ts";
 import { keyAt, slotBytes } from "../backend/leaf.ts";
 import { type Disk, endFile, fileBytesFor, fileOf, lengthOf } from "../backend/stream.ts";
@@ -186,8 +185,7 @@ const pruneTombstones = (state: KeyValueState, history: History, disk: Disk): bo
 /**
  * Starts to remove the tombstones of the revision at which the store was compacted. To free a full disk, an operator
  * deletes many keys and compacts at that revision. Their tombstones would normally stay until a later revision is
- * compacted, and on a full disk there may be no later revision. Releases before 0.4.0 need these tombstones to find the
- * events of the deletion, so the caller checks for the feature first.
+ * compacted, and on a full disk there may be no later revision.
  */
 const pruneCompactedRevision = (state: KeyValueState, history: History, disk: Disk): void => {
   const { oldest, tombstones, prunedThrough } = history;
@@ -200,12 +198,7 @@ const pruneCompactedRevision = (state: KeyValueState, history: History, disk: Di
  * Does a small part of the cleaning. If the host reports its room, moves at most `knownRoomBytes`. Returns whether
  * there is more to do.
  */
-export const clean = (
-  state: KeyValueState,
-  disk: Disk,
-  knownRoomBytes?: number,
-  features: readonly string[] = [],
-): boolean => {
+export const clean = (state: KeyValueState, disk: Disk, knownRoomBytes?: number): boolean => {
   const { history } = state;
   const roomBytes = knownRoomBytes ?? Number.POSITIVE_INFINITY;
   const isMoving = moveValues(state, disk, roomBytes);
@@ -213,7 +206,6 @@ export const clean = (
   const hasMore = (knownRoomBytes !== undefined && endOversizedFile(state, disk)) || isMoving;
   if (history === null) return hasMore;
   removeLogFiles(history, disk);
-  if (roomBytes < Number.POSITIVE_INFINITY && features.includes(spaceReportsFeature))
-    pruneCompactedRevision(state, history, disk);
+  if (roomBytes < Number.POSITIVE_INFINITY) pruneCompactedRevision(state, history, disk);
   return pruneTombstones(state, history, disk) || hasMore;
 };

@@ -127,7 +127,7 @@ export const commandRefusal = (
   meter: Meter,
 ): EtcdRefusal | null => {
   const isDialect = isEtcd(command);
-  // Until the coordination feature is enabled, reject its fields as older releases do, so that all replicas agree.
+  // Until the coordination feature is enabled, its fields are malformed. Stored logs must replay in the same way.
   const isWellFormed = isDialect
     ? isEtcdOperation(command)
     : isKeyValueOperation(command) && !(coordination === null && needsCoordination(command));

@@ -126,7 +126,7 @@ export const isEtcdRange: Shape = (value) => isPlainGet(value) || hasEtcdRangeFi
 /** Whether a native query is a well-formed range request. */
 export const isRangeRequest: Shape = (value) => isPlainGet(value) || hasRangeFields(value);
 
-/** Whether a well-formed operation has a field that release 0.1.0 refuses as malformed. */
+/** Whether a well-formed operation has a field that is refused as malformed until coordination is enabled. */
 export const needsCoordination = (operation: EtcdOperation): boolean =>
   operation.kind === "transaction"
     ? operation.compare.some(({ target }) => target === "lease") ||

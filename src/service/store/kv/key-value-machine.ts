@@ -9,7 +9,7 @@ import { acceptHashCosts, endTokens, storeAccess } from "../auth/store-access.ts
 import { defaultLayout, type Layout } from "../backend/layout.ts";
 import type { Disk } from "../backend/stream.ts";
 import { checkRetention } from "../check-retention.ts";
-import { type AnyCommand, type AnyQuery, type AnyResult, etcdTtlMs, isEtcd, isUpgraded } from "../etcd/dialect.ts";
+import { type AnyCommand, type AnyQuery, type AnyResult, etcdTtlMs, hasEpoch, isEtcd } from "../etcd/dialect.ts";
 import type { EtcdAnswer, EtcdOperation } from "../etcd/etcd-types.ts";
 import { emptyHistory, type Policy } from "../history/history.ts";
 import { policyOf } from "../history/retention.ts";
@@ -70,7 +70,7 @@ const sizeOf = (state: KeyValueState, bytesMax: number): StateSize => {
 
 type StoreOnVolume = MachineOnVolume<KeyValueState, AnyCommand, EtcdAnswer, AnyQuery, AnyResult>;
 
-/** The bounds of a time to live depend on the command, and on the releases that may apply it. */
+/** The bounds of a time to live depend on the command, and on whether it comes before the first epoch. */
 const leaseLimits = (bounds: Limits, given: Partial<Limits>, context: CommandContext): Limits => {
   if (context.isEtcd)
     return { ...bounds, ttlMsMin: given.ttlMsMin ?? etcdTtlMs.min, ttlMsMax: given.ttlMsMax ?? etcdTtlMs.max };
@@ -131,9 +131,8 @@ export const storeOnVolume = (
         admitsCompactor: features?.includes(clientUrlsFeature) === true,
       };
       context.meter.spent += visitWork;
-      // Older releases refuse etcd's dialect as malformed, so such a command must change nothing while they may apply
-      // the log.
-      if (context.isEtcd && !(isMetered && isUpgraded(state))) return refusal(state, "not upgraded");
+      // Before the first epoch, a command in etcd's dialect changes nothing.
+      if (context.isEtcd && !(isMetered && hasEpoch(state))) return refusal(state, "not upgraded");
       if (command?.kind === "put") return applyPut(state, command, context);
       const isCoordination = context.isEtcd ? isEtcdCoordinationCommand : isCoordinationCommand;
       if (state.coordination !== null && isCoordination(command))
@@ -146,7 +145,7 @@ export const storeOnVolume = (
     polling: watchPolling(disk),
     slicing: portableSlicing(disk),
     checkpointing: checkpointingOf(layout),
-    maintain: (state, roomBytes, features) => clean(state, disk, roomBytes, features),
+    maintain: (state, roomBytes) => clean(state, disk, roomBytes),
     checkpointBytes,
     size: (state) => sizeOf(state, bounds.storeBytesMax),
     hash: storeHash,

@@ -27,7 +27,7 @@ export interface Coordination {
   readonly enabledAt: number;
   /** Users and roles. Absent until their first change. */
   access?: Access;
-  /** Password hashes may record their cost. Releases before 0.4.0 refuse such a hash as malformed. */
+  /** Password hashes may record their cost. Until the log enables that, such a hash is refused as malformed. */
   hasHashCosts?: true;
 }
 

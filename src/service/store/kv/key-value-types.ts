@@ -138,7 +138,7 @@ export interface KeyValueLimits {
   readonly operationsMax: number;
   /**
    * The quota: bytes of all keys and values, plus an overhead for each key. It may differ between replicas, because a
-   * write is checked against the quota of the leader that logged it. Entries of older releases record no quota, and are
+   * write is checked against the quota of the leader that logged it. An entry that records no quota is
    * checked against the local one.
    */
   readonly storeBytesMax: number;

@@ -2,7 +2,7 @@
 import { commandWorkMax, type Meter, newMeter, sliceWork } from "../../replication/apply/work.ts";
 import type { Part } from "../../replication/state-machine.ts";
 import type { Disk } from "../backend/stream.ts";
-import { type AnyQuery, type AnyResult, isEtcd, isUpgraded } from "../etcd/dialect.ts";
+import { type AnyQuery, type AnyResult, hasEpoch, isEtcd } from "../etcd/dialect.ts";
 import type { EtcdQuery, EtcdRange } from "../etcd/etcd-types.ts";
 import { type HashCursor, hashPart } from "../history/hash-at.ts";
 import { resultBytes, type sharedChanges } from "../history/shared-changes.ts";
@@ -48,7 +48,7 @@ const rangeRefusal = (state: KeyValueState, query: EtcdRange, { limits }: QueryC
 };
 
 const etcdResult = (state: KeyValueState, query: EtcdQuery, context: QueryContext, meter: Meter): AnyResult | null => {
-  if (!isUpgraded(state)) return refusal(state, "not upgraded");
+  if (!hasEpoch(state)) return refusal(state, "not upgraded");
   if (!("kind" in query)) return isEtcdRange(query) ? rangeRefusal(state, query, context) : refusal(state, "malformed");
   if (query.kind === "transaction") {
     const budget = newMeter(commandWorkMax);

@@ -19,14 +19,11 @@ it.each([
   expect(store.query({ key: "first" })).toMatchObject({ revision: 21, response: { count: 0 } });
 });
 
-it.each(["success", "failure"])(
-  "before coordination, a lease in the %s branch is malformed, as for 0.1.0",
-  (branch) => {
-    const command = transaction({ [branch]: [{ ...put("a"), lease: 0 }] });
-    expect(new HostedStore().apply(command, false)).toMatchObject({ why: "malformed" });
-    expect(new HostedStore().adopt().apply(command).kind).toBe("done");
-  },
-);
+it.each(["success", "failure"])("before coordination, a lease in the %s branch is malformed", (branch) => {
+  const command = transaction({ [branch]: [{ ...put("a"), lease: 0 }] });
+  expect(new HostedStore().apply(command, false)).toMatchObject({ why: "malformed" });
+  expect(new HostedStore().adopt().apply(command).kind).toBe("done");
+});
 
 it("a value that a transaction replaces on a draft is released only once", () => {
   const store = new HostedStore().adopt();

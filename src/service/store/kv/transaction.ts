@@ -55,13 +55,13 @@ export interface CommandContext {
   readonly storeBytesMax: number;
   readonly meter: Meter;
   /**
-   * False if replicas of older releases may apply this log entry too. To get the same result as they do, the command
-   * then has no work limit, and the rules in `queue-rules.ts` do not apply.
+   * False before the first epoch, and with PBFT. The command then has no work limit, and the rules in
+   * `queue-rules.ts` do not apply.
    */
   readonly isMetered: boolean;
   /** Whether the command is in etcd's dialect. */
   readonly isEtcd: boolean;
-  /** Whether every replica lets Kubernetes' compactor exceed the quota. Releases before 0.4.0 don't. */
+  /** Whether Kubernetes' compactor may exceed the quota. It may from the log's first entry with etcd URLs on. */
   readonly admitsCompactor?: boolean;
 }
 

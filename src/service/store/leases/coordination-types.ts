@@ -45,7 +45,7 @@ export interface ChangesRequest {
   readonly only?: "put" | "delete";
   /**
    * Where to continue within revision `after + 1`: the `skip` of the previous result, or 0. If absent, revisions are
-   * never split. Releases before 0.3.0 refuse this field.
+   * never split.
    */
   readonly skip?: number;
 }

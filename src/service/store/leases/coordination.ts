@@ -32,7 +32,7 @@ import {
  * deletes their keys. So every replica expires a lease at the same entry, without reading a clock.
  */
 
-/** Enables leases and watches. The log does this once every replica supports them. */
+/** Enables leases and watches. The first epoch does this, unless an `enable` entry comes before it. */
 export const enableCoordination = (state: KeyValueState): void => {
   if (state.coordination !== null) return;
   state.coordination = { leases: noLeases(), lastLease: 0, timeMs: 0, compacted: 0, enabledAt: state.revision };
@@ -40,10 +40,7 @@ export const enableCoordination = (state: KeyValueState): void => {
   closeSegment(state.history!);
 };
 
-/**
- * Adopts the leader's retention policy. Every release that supports policies supports leases and watches too, so this
- * enables those as well.
- */
+/** Adopts the leader's retention policy. The first epoch thereby also enables leases and watches. */
 export const adoptPolicy = (state: KeyValueState, policy: Policy, timeMs: number): void => {
   enableCoordination(state);
   const history = state.history!;

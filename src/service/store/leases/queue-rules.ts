@@ -6,8 +6,8 @@ import { leaseNumberOf } from "./lease-id.ts";
 import { queueOf } from "./queue-index.ts";
 
 /*
- * Special rules for the keys that form the queues of locks and elections. They apply only once every replica runs a
- * release that has them (see `CommandContext.isMetered`), because older releases would compute a different state.
+ * Special rules for the keys that form the queues of locks and elections. They apply only from the first epoch on
+ * (see `CommandContext.isMetered`), because earlier entries must replay to the same state.
  */
 
 /**

@@ -123,7 +123,7 @@ it("a full store accepts only leased keys of queues, up to 10,000 of 4,096 bytes
   ]);
 });
 
-it("a lease may last more than a day, unless older releases may apply its grant", () => {
+it("a lease may last more than a day, unless it was granted before the first epoch", () => {
   const grant = { kind: "grant", ttlMs: 86_460_000 } as const;
   const { state, apply } = storeOf();
   expect(apply(grant)).toBe("lease");

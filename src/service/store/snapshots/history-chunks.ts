@@ -1,4 +1,4 @@
-// The history in a portable snapshot, one segment at a time. Release 0.2.0 reads and writes this format.
+// The history in a portable snapshot, one segment at a time.
 
 import { type Cell, cellOf, emptyValue, noLinks } from "../backend/cell.ts";
 import type { Disk } from "../backend/stream.ts";

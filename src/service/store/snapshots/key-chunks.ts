@@ -1,4 +1,4 @@
-// The keys and values in a portable snapshot. Releases 0.1.0 and 0.2.0 read and write these formats.
+// The keys and values in a portable snapshot.
 import { assert } from "../../../model/index.ts";
 import { type Cell, cellOf, noLinks } from "../backend/cell.ts";
 import type { Disk } from "../backend/stream.ts";
@@ -34,7 +34,7 @@ export interface StoreChunk {
   readonly leaves: readonly StoreLeaf[];
 }
 
-/** Older releases turn each saved leaf into a node of their tree, which holds at most this many bytes. */
+/** The format limits a leaf to this many bytes. */
 const leafBytesMax = 16_384;
 const chunkKeysMax = 2_048;
 

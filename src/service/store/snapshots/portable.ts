@@ -24,10 +24,7 @@ import { type Section, sliceOfSections } from "./sections.ts";
 /** A chunk with leases or history. */
 type Part =
   | {
-      /**
-       * The kind "head with hash costs" exists to make release 0.3.0 refuse the snapshot. That release would otherwise
-       * restore the state, but could not check its passwords.
-       */
+      /** A reader that can't check hashes with a cost doesn't know the second kind, and so refuses the snapshot. */
       readonly kind: "head" | "head with hash costs";
       readonly numbers: Omit<Coordination, "leases">;
       readonly oldest: number;
@@ -41,10 +38,7 @@ const sliceOf = (coordination: Part, next: string | null = null) => ({ chunk: { 
 const headKind = ({ hasHashCosts }: Omit<Coordination, "leases">) =>
   hasHashCosts === true ? "head with hash costs" : "head";
 
-/**
- * The first chunk of a copy of etcd that has users. The rules go into a head chunk, which release 0.3.0 either obeys or
- * refuses. If they were a new field of the imported chunks, that release would skip them, and serve every client.
- */
+/** The first chunk of a copy of etcd that has users. The rules go into a head chunk, which no reader may skip. */
 export const importedRules = (revision: number, rules: Rules): unknown => {
   const hasPassword = rowsOf(rules.users.byName).some(([, { password }]) => password !== null);
   const numbers = {

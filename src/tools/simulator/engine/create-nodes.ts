@@ -20,7 +20,7 @@ export const createNodes = (
   const { setup, dials, choices, laws } = world.input;
   const programs = new Map<object, Program>();
   const knowsSpace =
-    (setup.faults?.lastingFullDisks ?? 0) > 0 || setup.plan?.some(({ kind }) => kind === "disk-stays-full") === true;
+    setup.faults?.lastingFullDisks !== undefined || setup.plan?.some(({ kind }) => kind === "disk-stays-full") === true;
   return setup.processes.map(({ name, stack }, id) => {
     const program = programs.get(stack) ?? programOf(stack, world.channels);
     programs.set(stack, program);

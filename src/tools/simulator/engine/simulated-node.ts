@@ -76,7 +76,7 @@ export class SimulatedNode {
   slowdown = 1;
   diskSlowdown = 1;
   diskFull = false;
-  /** The node's disk space. Null unless the scenario's disks may stay full (`lastingFullDisks`). */
+  /** The node's disk space. Null unless the scenario sets `lastingFullDisks`. */
   space: SimulatedSpace | null = null;
   /** True if a write did not fit on the full disk. That write and all later ones wait for space. */
   awaitsSpace = false;

@@ -134,7 +134,7 @@ export interface FaultBudget {
   readonly fullDisks?: number;
   /**
    * Maximum number of disks that fill up while their node keeps running. Half of them stay full permanently. Nodes can
-   * query their disk space only if this is set.
+   * query their disk space only if this is set, which may be to 0.
    */
   readonly lastingFullDisks?: number;
   /** Maximum number of periods in which a node's files can't be read. */

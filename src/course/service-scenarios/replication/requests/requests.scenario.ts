@@ -17,7 +17,7 @@ import type { RaftChanges } from "../../raft/known-bugs.ts";
 import { changedRaft, hurried } from "../../raft/scenarios/cluster.ts";
 import { counterMachine } from "../counter.ts";
 import { counterLabels, serviceLabels } from "../labels.ts";
-import { sessions, weakest } from "../replicate.ts";
+import { reportingSpace, sessions, simulatedLogOptions, weakest } from "../replicate.ts";
 import { serviceViews } from "../service.views.ts";
 import { replicaRequestsEnd } from "./request-ends.ts";
 import { singleAttempts } from "./single-attempts.ts";
@@ -74,6 +74,7 @@ const processesOf = (replicas: number, voters: number, { replica, ...changes }: 
     rules: replica === undefined ? {} : { replica },
   });
   const options = {
+    ...simulatedLogOptions(slowdown),
     ...slowed({ ...hurried, heartbeatMs: 25, catchUpMs: 300 }, slowdown),
     voters: nodesUpTo(voters),
     entriesKept: 1,
@@ -117,7 +118,7 @@ export const requestsScenario: AnyScenario = scenario({
       workload: workloadOf(replicas, rounds, slowdown),
       properties: [...logRequestsEnd("replica.log"), ...replicaRequestsEnd("replica")],
       f,
-      faults: { crashes: 1, partitions: 3, slowDisks: 1 },
+      faults: { ...reportingSpace, crashes: 1, partitions: 3, slowDisks: 1 },
       windowMs: 500 * slowdown,
       patienceMs: 1_500 * slowdown,
       dials: { gstMs: 300, chaosDelayMsMax: 30, syncMsMax: 10 },

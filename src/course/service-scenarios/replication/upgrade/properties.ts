@@ -1,5 +1,6 @@
 import { clone, describe, type EventId, equal } from "../../../../model/index.ts";
 import { isError } from "../../../../model/plain/realm.ts";
+import { commandWorkMax, newMeter } from "../../../../service/replication/apply/work.ts";
 import { commandsOf, type End, type Entry } from "../../../../service/replication/entry.ts";
 import { hashOf, type StateMachine, slicingOf, type Turn } from "../../../../service/replication/state-machine.ts";
 import { type AnyProperty, property } from "../../../../tools/checkers/index.ts";
@@ -48,7 +49,7 @@ const stateDifference = (old: Copy, next: Copy, queries: readonly unknown[]): st
 };
 
 /** The commands of an entry that reached the state machine, which excludes duplicates and rejected commands. */
-const executedIn = ([index, entry, end]: Applied, timeMs: number): (readonly [unknown, Turn])[] => {
+const executedIn = ([index, entry, end]: Applied, { timeMs, idOffset }: Replay): (readonly [unknown, Turn])[] => {
   if (entry.kind !== "execute" || end.kind !== "executed") return [];
   let next = 0;
   return entry.runs.flatMap((run, number) => {
@@ -56,7 +57,7 @@ const executedIn = ([index, entry, end]: Applied, timeMs: number): (readonly [un
     const first = next;
     next += run.count;
     return (commandsOf<unknown>(run, false) ?? []).flatMap((command, at) => {
-      const turn = { index, place: first + at, timeMs, setting: entry.setting };
+      const turn = { index, place: first + at, timeMs, setting: entry.setting, idOffset };
       return again.includes(at) || ends[at]!.kind === "refused" ? [] : [[command, turn] as const];
     });
   });
@@ -67,6 +68,7 @@ interface Replay {
   readonly queries: unknown[];
   index: number;
   timeMs: number;
+  idOffset: number;
   isBroken: boolean;
 }
 
@@ -95,13 +97,14 @@ const replaying = (
     ...about,
     kind: "safety",
     port,
-    init: () => ({ states: [from.init(), to.init()], queries: [], index: 0, timeMs: 0, isBroken: false }),
+    init: () => ({ states: [from.init(), to.init()], queries: [], index: 0, timeMs: 0, idOffset: 0, isBroken: false }),
     on(s, { name, args, event }, report) {
       if (name === "query") noteQueries(s, args[1] as readonly unknown[]);
       const [index, entry] = args as Applied;
       if (name !== "applied" || index <= s.index || s.isBroken) return;
       s.index = index;
       s.timeMs = Math.max(s.timeMs, entry.timeMs);
+      if (entry.kind === "epoch") s.idOffset = entry.idOffset;
       const copies: readonly [Copy, Copy] = [
         [from, s.states[0]],
         [to, s.states[1]],
@@ -109,8 +112,9 @@ const replaying = (
       for (const [machine, state] of copies) {
         machine.passTime?.(state, s.timeMs);
         if (entry.kind === "enable") machine.enable?.(state, entry.feature);
+        if (entry.kind === "epoch" && entry.policy !== undefined) machine.policy?.adopt(state, entry.policy, s.timeMs);
       }
-      for (const [command, turn] of executedIn(args as Applied, s.timeMs)) {
+      for (const [command, turn] of executedIn(args as Applied, s)) {
         report.premise();
         const difference = compare(...copies, command, turn, s.queries);
         s.isBroken = difference !== undefined;
@@ -119,9 +123,13 @@ const replaying = (
     },
   });
 
+/** Each version gets its own copy of the command, and its own meter. */
+const applyTo = ([machine, state]: Copy, command: unknown, turn: Turn): unknown =>
+  machine.apply(state, clone(command), { ...turn, meter: newMeter(commandWorkMax) });
+
 const sameEffect: Comparison = (old, next, command, turn, queries) => {
   const what = (): string => `the command ${describe(command)}`;
-  const answers = differenceIn(what, old, next, ([machine, state]) => machine.apply(state, clone(command), turn));
+  const answers = differenceIn(what, old, next, (copy) => applyTo(copy, command, turn));
   if (answers !== undefined) return answers;
   const states = stateDifference(old, next, queries);
   return states && `after ${what()}, ${states}`;
@@ -143,7 +151,7 @@ const restoredBy = (reader: UnknownMachine, [writer, state]: Copy): Copy => {
 };
 
 const sameAfterRestoring: Comparison = (old, next, command, turn, queries) => {
-  for (const [machine, state] of [old, next]) outcomeOf(() => machine.apply(state, clone(command), turn));
+  for (const copy of [old, next]) outcomeOf(() => applyTo(copy, command, turn));
   let what = "the new version restores a snapshot of the old one";
   try {
     let difference = stateDifference(old, restoredBy(next[0], old), queries);

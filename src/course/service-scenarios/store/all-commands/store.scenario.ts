@@ -108,7 +108,6 @@ const setupOf = (
     slowdown,
     workMs: 1_500,
     limits,
-    hasEpochs: true,
     faults,
     clientOn(client) {
       const store = shared(client);

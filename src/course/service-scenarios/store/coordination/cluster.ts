@@ -1,6 +1,6 @@
 import { type AnyBound, among, type Bound } from "../../../../model/index.ts";
-import { coordinationFeature } from "../../../../service/replication/entry.ts";
 import { withFiles } from "../../../../service/replication/files/with-files.ts";
+import type { ForwardMessage } from "../../../../service/replication/replica/forwarding.ts";
 import { replicatedService } from "../../../../service/replication/replicated-service.ts";
 import type { ServiceMessage } from "../../../../service/replication/service-messages.ts";
 import type { Layout } from "../../../../service/store/backend/layout.ts";
@@ -19,7 +19,7 @@ import type { Call, Draw, Setup } from "../../../../tools/simulator/index.ts";
 import { hasTinyLimits } from "../../../../tools/simulator/scenario/tiny-limits.ts";
 import { withIdOffset } from "../../replication/faulty-replicas.ts";
 import { sameStateAtIndex } from "../../replication/properties.ts";
-import { type ReplicationRules, raftLog, sessions } from "../../replication/replicate.ts";
+import { clientTimes, type ReplicationRules, raftLog, reportingSpace, sessions } from "../../replication/replicate.ts";
 import { drawTinyLayout, smallLayout } from "../layouts.ts";
 import { sameStateInEpoch } from "./restore-properties.ts";
 
@@ -62,8 +62,6 @@ interface Clients {
   readonly properties: readonly AnyProperty[];
   /** Whether all disks may be restored from a backup, once. */
   readonly isRestored?: boolean;
-  /** Whether leaders log epochs, as they do once all replicas are of this release. A restore needs them. */
-  readonly hasEpochs?: boolean;
   /** Further faults. */
   readonly faults?: Setup["faults"];
 }
@@ -107,11 +105,6 @@ const machineOf = (rules: Partial<CoordinationRules>, limits: Clients["limits"],
     const store = { ...correct, ...rules.machine?.(correct) };
     return {
       ...store,
-      init() {
-        const state = store.init();
-        store.enable!(state, coordinationFeature);
-        return state;
-      },
       afterRestore(state, floor) {
         if (raisesRevisions()) store.afterRestore!(state, floor);
       },
@@ -142,31 +135,25 @@ const processesOf = (
   about: Clients,
   { snapshotEvery, spreadsQueries, attemptsMax, sizes }: Variant,
 ): Setup["processes"] => {
-  const { replicas, clients, clientOn, limits, slowdown, isRestored, hasEpochs = isRestored } = about;
+  const { replicas, clients, clientOn, limits, slowdown } = about;
   const servers = Array.from({ length: replicas }, (_, node) => node);
   const nodes = Array.from({ length: clients }, (_, client) => replicas + client);
   const service = replicatedService(machineOf(rules, limits, sizes), {
     hashEvery: 4,
-    replica: { snapshotEvery, countMs, holdMs: 300 * slowdown, ...(hasEpochs && { epochs: "always" }) },
+    replica: { snapshotEvery, countMs, holdMs: 300 * slowdown },
     rules: { ...rules, host: withIdOffset(rules.idOffset ?? usageRules.idOffset) },
-    client: {
-      timeoutMs: 1_000 * slowdown,
-      retryMs: { from: 60 * slowdown, to: 90 * slowdown },
-      spreadsQueries,
-      // Clients resend requests, as real clients do. In the scenarios that earlier releases already had, they don't, so
-      // that those scenarios keep their runs.
-      ...(hasEpochs && !isRestored && { resendMs: 500 * slowdown }),
-    },
+    client: { ...clientTimes(slowdown), timeoutMs: 1_000 * slowdown, spreadsQueries },
   });
-  const log = among(
+  const log = among(servers, raftLog({ rules, entriesKept: Math.ceil(snapshotEvery / 2) }, slowdown));
+  const forwards = among(
     servers,
-    raftLog(rules, snapshotEvery, undefined, slowdown, about.faults?.damagedDisks !== undefined),
+    sessions<ForwardMessage<StoreAnswer, StoreResult>>("forward", 50 * slowdown, attemptsMax),
   );
   const door = sessions<ServiceMessage<StoreAnswer, StoreQuery, StoreResult>>("service", 80 * slowdown, attemptsMax);
   return [
     ...servers.map((node) => ({
       name: `replica ${node + 1}`,
-      stack: service.server(log, among([node, ...nodes], door)),
+      stack: service.server(log, among([node, ...nodes], door), forwards),
     })),
     ...nodes.map((node, client) => ({
       name: `client ${client + 1}`,
@@ -185,6 +172,7 @@ export const coordinationSetup = (rules: Partial<CoordinationRules>, about: Clie
     properties: [...properties, isRestored ? sameStateInEpoch() : at("replica.machine", sameStateAtIndex())],
     f: Math.floor((replicas - 1) / 2),
     faults: {
+      ...reportingSpace,
       candidates: Array.from({ length: replicas }, (_, node) => node),
       crashes: 2,
       partitions: 3,

@@ -3,11 +3,9 @@
 import { ensure, ensureEqual } from "../../../../../test/support/for-seeds.ts";
 import type { SteppedNode } from "../../../../../test/support/stepped-node.ts";
 import { encodeCompact } from "../../../../model/index.ts";
-import { chunkPiecesFeature } from "../chunk-pieces.ts";
 import { isJoint, isVoter, membersOf } from "../configuration.ts";
 import { configurationOfServer, lastLogIndex } from "../log.ts";
 import type { Entry, RaftMessage } from "../messages.ts";
-import { peerKnows } from "../peer-features.ts";
 import type { Settings } from "../raft-options.ts";
 import type { Leading, Progress, RaftIO, RaftState } from "../raft-state.ts";
 
@@ -94,8 +92,7 @@ export const checkMessage = (server: Server, before: Before, to: number, message
   } else if (message.kind === "InstallSnapshot") {
     ensure(message.number < progress!.transfer!.acknowledged + settings.chunksInFlightMax, "few chunks are in flight");
     const isLarge = encodeCompact(message.checked.chunk, "chunk").length > settings.bytesPerMessageMax;
-    if (peerKnows(s, to, chunkPiecesFeature)) ensure(message.piece !== undefined || !isLarge, "a large chunk is split");
-    else ensure(message.piece === undefined, "an older server gets no pieces");
+    ensure(message.piece !== undefined || !isLarge, "a large chunk is split");
   } else if (message.kind === "TimeoutNow") checkSuccessor(server, before, to);
   else if (message.kind === "RequestVote" || message.kind === "RequestPreVote" || message.kind === "DiskSpace")
     ensure(isVoter(configurationOfServer(s), to), `${message.kind} goes to a voter`);

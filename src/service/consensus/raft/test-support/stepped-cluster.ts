@@ -2,7 +2,6 @@ import { ensure, ensureEqual } from "../../../../../test/support/for-seeds.ts";
 import { SteppedNode, stubPort } from "../../../../../test/support/stepped-node.ts";
 import { type DiskImage, stack } from "../../../../model/index.ts";
 import type { Draw } from "../../../../tools/simulator/index.ts";
-import { chunkPiecesFeature } from "../chunk-pieces.ts";
 import { isJoint } from "../configuration.ts";
 import { raft } from "../raft.ts";
 import { type RaftOptions, type Settings, settingsOf } from "../raft-options.ts";
@@ -134,8 +133,6 @@ export class SteppedCluster {
     const io = node.machine.at("")!.io as RaftIO;
     this.servers[self] = { node, s: node.stateAt<RaftState>(), io, settings: this.settings };
     this.step(self, () => undefined);
-    // Only odd peers announce features. The others stand for servers of an older release.
-    for (const peer of nodes.filter((one) => one % 2 === 1)) node.request("learnFeatures", peer, [chunkPiecesFeature]);
   }
 
   #checked(server: Server, act: () => unknown): void {

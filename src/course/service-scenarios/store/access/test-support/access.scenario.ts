@@ -135,7 +135,6 @@ export const accessScenario: AnyScenario = scenario({
         slowdown,
         workMs: 1_500,
         limits,
-        hasEpochs: true,
         clientOn(client) {
           const store = shared(client);
           return stack(anyRequestClient, { coordinator: stack(coordinator(rules), { store }), store });
