@@ -5,7 +5,7 @@ import { strToU8, zipSync } from "fflate";
 import { afterAll, expect, it } from "vitest";
 import { findHandIns } from "../../src/cli/commands/learn/exercise/find-hand-in.ts";
 import { importsText } from "../../src/course/grading/grade.ts";
-import { courseExercise } from "../../src/course/lab/exercises/index.ts";
+import { findExercise } from "../../src/course/lab/exercises/index.ts";
 import { scratchFolder } from "../e2e/cli/command.ts";
 
 const top = scratchFolder();
@@ -31,7 +31,7 @@ const classOf = async (files: Files, wanted: string | undefined, only?: string) 
     writeFileSync(join(folder, path), content);
   }
   const paths = (only === undefined ? readdirSync(folder).sort() : [only]).map((name) => join(folder, name));
-  return { folder, entries: await findHandIns(paths, courseExercise(wanted)) };
+  return { folder, entries: await findHandIns(paths, findExercise(wanted)) };
 };
 
 /** One line for each grade: its name, and the hand-in with the marks of its copied Rafts, or the refusal. */
@@ -91,7 +91,7 @@ it("takes the source in a repository, and neither its built copy nor an untouche
     "ann/src/raft.ts": raft("source"),
     "ann/dist/bundle.js": raft("bundled"),
     "ann/lib/raft.js": raft("built"),
-    "ann/starter/raft.ts": courseExercise("raft")!.starter,
+    "ann/starter/raft.ts": findExercise("raft")!.starter,
     "bob/dist/raft.js": raft("only built"),
     "cem.zip": zip({
       "src/raft.ts": raft("source"),
@@ -187,7 +187,7 @@ it("gives one undecided grade to a student who has uploaded two versions", async
 });
 
 it("never grades an untouched starting file in place of a student's work", async () => {
-  const { starter } = courseExercise("raft")!;
+  const { starter } = findExercise("raft")!;
   const files = {
     "ann/raft.ts": starter,
     "ann/raft.zip": zip({ "raft.ts": raft("zipped") }),
@@ -204,7 +204,7 @@ it("never grades an untouched starting file in place of a student's work", async
 });
 
 it("knows a starting file with other comments or another layout", async () => {
-  const { starter } = courseExercise("raft")!;
+  const { starter } = findExercise("raft")!;
   const files = {
     "ann/raft.ts": `// Ann Lee\n${starter}`,
     "ann/solution.zip": zip({ "raft.ts": raft("zipped") }),
@@ -235,14 +235,14 @@ it("compares a loose hand-in with a packed one, and needs no other archive", asy
 
 it.each([
   ["share an id", "wed_1_1003_cem.ts", ""],
-  ["have their own ids", "wed_2_1003_cem.ts", courseExercise("raft")!.starter],
+  ["have their own ids", "wed_2_1003_cem.ts", findExercise("raft")!.starter],
 ])("gives each student a grade if a teacher's names begin with sections that %s", async (_, other, bobs) => {
   const files = { "tue_1_1001_ann.ts": raft("ann"), "tue_1_1002_bob.ts": bobs, [other]: raft("cem") };
   expect((await rowsOf(files, "raft")).map((row) => row.split(":")[0])).toEqual(Object.keys(files));
 });
 
 it("never takes a platform's download of a class for one student", async () => {
-  const { starter } = courseExercise("raft")!;
+  const { starter } = findExercise("raft")!;
   const files = {
     "canvas/ann_11_1001_raft.ts": raft("ann"),
     "canvas/bob_12_1002_raft.ts": starter,

@@ -1,21 +1,23 @@
-import { readFileSync } from "node:fs";
-import { describe, expect, it } from "vitest";
-import { handInScenario, selectedTest } from "../../src/course/lab/exercises/hand-in.ts";
-import { courseExercise, exercises, findExercise } from "../../src/course/lab/exercises/index.ts";
+import { readFileSync, rmSync } from "node:fs";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { loadHandIn } from "../../src/course/hand-ins/load-hand-in.ts";
+import { handInScenario, selectedTest, stackOf } from "../../src/course/lab/exercises/hand-in.ts";
+import { exercises, findExercise } from "../../src/course/lab/exercises/index.ts";
 import { checkSetups, idleHandIn } from "../../src/course/lab/exercises/own-exercise.ts";
 import { lessons } from "../../src/course/lab/syllabus/lessons.ts";
 import { vectorClocksExercise } from "../../src/course/textbook/clocks/logical/exercise/exercise.ts";
-import { type Exercise, type ExerciseTest, needsOf, pointsOf } from "../../src/course/textbook/exercise.setup.ts";
+import { type ExerciseTest, needsOf, pointsOf, runsOf } from "../../src/course/textbook/exercise.setup.ts";
 import { defineExercise } from "../../src/course/textbook/exercise-definition.setup.ts";
 import { seeded } from "../../src/model/index.ts";
 import { sourceAt, strategyOf } from "../../src/tools/simulator/campaign/run-sources.ts";
 import { clockStepMsMaxDefault } from "../../src/tools/simulator/faults/fault-plan.ts";
 import { isShapeEdit } from "../../src/tools/simulator/harsh/shapes/shape.ts";
-import { prepare, type Setup } from "../../src/tools/simulator/index.ts";
+import { type AnyScenario, prepare, runCampaign, type Setup, scenario } from "../../src/tools/simulator/index.ts";
 import { drawFrom } from "../../src/tools/simulator/scenario/workload.ts";
+import { scratchFolder } from "../e2e/cli/command.ts";
 import { drawsOf, settingsOf } from "../support/described-setup.ts";
 import { shortJson } from "../support/short-json.ts";
-import { casesOf, handInFiles, variedFiles } from "./cases.ts";
+import { casesOf, handInFiles, variedFiles, writeFiles } from "./cases.ts";
 
 const withProperty = (fields: object) => ({
   setup: (usual: object) => ({ ...usual, properties: [{ id: "M1", text: "Mine.", init: () => ({}), ...fields }] }),
@@ -108,23 +110,31 @@ it("a hand-in must export the stacks that its task names", () => {
   expect(() => handInScenario(service, { ...idleHandIn(service), server: {} })).toThrow('export a stack as "server"');
 });
 
-it("a teacher's variation of an exercise gets no shaped runs, so it keeps its scores", () => {
-  const shapedRunsOf = (exercise: Exercise): number => {
-    const prepared = prepare(handInScenario(exercise, idleHandIn(exercise)), { test: "all-faults" });
-    const sources = Array.from({ length: 1_120 }, (_, at) => sourceAt(1, at, strategyOf(prepared)));
-    return sources.filter((source) => source.kind === "seed" && source.edits.some(isShapeEdit)).length;
+it("a teacher's own test with all faults makes the same kinds of run as a search of any scenario", () => {
+  const usual = findExercise("raft")!;
+  const test = { name: "own", text: "All faults.", stage: "faults", points: 1, processes: 3 } as const;
+  const own = defineExercise({ ...usual, tests: [test] });
+  const sourcesOf = (scenario: AnyScenario) => {
+    const strategy = strategyOf(prepare(scenario));
+    return Array.from({ length: 200 }, (_, at) => sourceAt(1, at, strategy));
   };
-  expect([courseExercise("raft")!, defineExercise({ ...findExercise("raft")! })].map(shapedRunsOf)).toEqual([300, 0]);
+  const graded = sourcesOf(handInScenario(own, idleHandIn(own)));
+  expect(graded.some((source) => source.kind === "seed" && source.edits.some(isShapeEdit))).toBe(true);
+  const { model } = usual;
+  const setup = () => usual.setup({ protocol: stackOf(idleHandIn(own), "protocol") }, test);
+  expect(graded).toEqual(sourcesOf(scenario({ id: "my/raft", title: "Raft", model, parameters: {}, setup })));
 });
 
-it("a teacher's variation of raft has the tests and points of release 0.5.0", () => {
-  expect(
-    findExercise("raft")!
-      .tests.map(({ name, points }) => `${name} ${points}`)
-      .join(", "),
-  ).toBe(
-    "basic 10, concurrent 10, loss 8, partitions 8, restarts 8, all-faults 9, four-servers 9, five-servers 9, figure-8 6, re-election 4, stale-refusal 4, stable-leader 4, exhaustive 6, budget 5, processes 0",
-  );
+it("a teacher's copy of raft fails a follower that confirms its whole log after a full batch", async () => {
+  const folder = scratchFolder();
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const copy = defineExercise({ ...findExercise("raft")! });
+  const mistake = (await casesOf(copy)).mistakes.find(({ name }) => name.includes("confirms its whole log"))!;
+  const loaded = await loadHandIn(copy, writeFiles(folder, variedFiles("raft", mistake)), undefined);
+  const runs = runsOf(copy.tests.find(({ name }) => name === "all-faults")!);
+  const options = { runs, first: mistake.property, shrinkRunsMax: 0 };
+  const { verdicts } = runCampaign(prepare(loaded.scenario, { test: "all-faults" }), options);
+  expect(verdicts).toContainEqual(expect.objectContaining({ property: mistake.property, verdict: "violated" }));
 });
 
 it("only the two services may import the lab's Raft", () => {

@@ -1,4 +1,4 @@
-import { mkdirSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { copyFileSync, mkdirSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
 import { findHandIn } from "../../src/cli/commands/learn/exercise/find-hand-in.ts";
@@ -13,7 +13,6 @@ import { withoutVariables } from "../../src/course/lab/exercises/without-variabl
 import { defineExercise } from "../../src/course/textbook/exercise-definition.setup.ts";
 import { blueprintOf } from "../../src/model/index.ts";
 import { scenarioOfHandIn } from "../../src/studio/engine/exercises.ts";
-import { hashOfProgram } from "../../src/tools/user-files/build-bundle.ts";
 import { scratchFolder } from "../e2e/cli/command.ts";
 import { writeFiles, writeHandIn } from "./cases.ts";
 
@@ -105,9 +104,11 @@ it("hashes the text of every file, however it was saved", async () => {
   expect(await hashOf(`${aStack};`)).not.toBe(hash);
 });
 
-it("hashes a single file like any scenario file", async () => {
+it("gives a renamed hand-in the same hash", async () => {
   const path = write(aStack);
-  expect((await load(path)).hash).toBe(await hashOfProgram(path, []));
+  const renamed = join(path, "../renamed.ts");
+  copyFileSync(path, renamed);
+  expect((await load(renamed)).hash).toBe((await load(path)).hash);
 });
 
 it("gives the studio the same hash, and every file to watch", async () => {

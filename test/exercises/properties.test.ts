@@ -1,7 +1,7 @@
 // Each way to violate each property of a grader, and the correct runs that come closest.
 import { describe } from "vitest";
 import { handInScenario } from "../../src/course/lab/exercises/hand-in.ts";
-import { courseExercise } from "../../src/course/lab/exercises/index.ts";
+import { findExercise } from "../../src/course/lab/exercises/index.ts";
 import { idleHandIn } from "../../src/course/lab/exercises/own-exercise.ts";
 import { prepare } from "../../src/tools/simulator/index.ts";
 import { testRuns, type WrittenRuns } from "../support/written-run.ts";
@@ -208,7 +208,7 @@ const tables: { readonly [exerciseAndTest: string]: WrittenRuns } = {
 
 describe.each(Object.entries(tables))("%s", (key, rows) => {
   const [name, test] = key.split(" ");
-  const exercise = courseExercise(name)!;
+  const exercise = findExercise(name)!;
   const { setup, model } = prepare(handInScenario(exercise, idleHandIn(exercise)), { test: test! });
   testRuns(rows, setup.properties, model);
 });

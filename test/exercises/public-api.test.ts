@@ -27,7 +27,7 @@ const importedBy = (exercise: string): Set<string> => {
 it.each(["consensus/key-value", "sharding"])("a teacher could write the exercise of %s", (exercise) => {
   const imported = [...importedBy(exercise)];
   expect(imported).toEqual(expect.arrayContaining(["defineExercise", "protocol", "runOnce"]));
-  // These compare and format values, and shorten a specification. Only the course adds runs to a test.
-  const internal = imported.filter((name) => !exported.has(name) && name !== "isAddedRun");
+  // These compare and format values, and shorten a specification.
+  const internal = imported.filter((name) => !exported.has(name));
   expect(internal.sort()).toEqual(["describe", "equalContent", "grouped", "specificationOf"]);
 });

@@ -19,11 +19,11 @@ import {
 } from "../../src/course/grading/grade.ts";
 import { budgetResult } from "../../src/course/grading/judge-test.ts";
 import { variableHint } from "../../src/course/grading/variable-hint.ts";
-import { courseExercise } from "../../src/course/lab/exercises/index.ts";
+import { findExercise } from "../../src/course/lab/exercises/index.ts";
 import type { Trace } from "../../src/model/index.ts";
 import { shortJson } from "../support/short-json.ts";
 
-const exercise = courseExercise("raft")!;
+const exercise = findExercise("raft")!;
 
 const failing = (...names: readonly string[]): Grade => {
   const results = exercise.tests.map(

@@ -5,13 +5,13 @@ import { usage } from "../../tools/errors/cli-error.ts";
 import { importExports } from "../../tools/user-files/import-user-file.ts";
 import { loadError } from "../../tools/user-files/load-error.ts";
 import { isModulePath } from "../../tools/user-files/module-path.ts";
-import { courseExercise, exercises } from "../lab/exercises/index.ts";
+import { exercises, findExercise } from "../lab/exercises/index.ts";
 import { checkSetups, exercisesAmong } from "../lab/exercises/own-exercise.ts";
 import type { Exercise } from "../textbook/exercise.setup.ts";
 import { defineExercise } from "../textbook/exercise-definition.setup.ts";
 
 const exerciseNamed = (name: string): Exercise => {
-  const found = courseExercise(name);
+  const found = findExercise(name);
   if (found !== undefined) return found;
   const near = nearest(
     name,

@@ -1,7 +1,7 @@
 // Loaded on demand: only hand-ins need the exercises.
 
 import { handInScenario, stackOf } from "../../course/lab/exercises/hand-in.ts";
-import { courseExercise } from "../../course/lab/exercises/index.ts";
+import { findExercise } from "../../course/lab/exercises/index.ts";
 import { exercisesAmong } from "../../course/lab/exercises/own-exercise.ts";
 import { print, printingMethods } from "../../course/lab/exercises/printing.ts";
 import { evaluateHandIn, onlySupplying, type TopLevel } from "../../course/lab/exercises/toolkit.ts";
@@ -22,7 +22,7 @@ export interface HandInModule {
 export const exerciseIn = (exports: { readonly default?: unknown }, name: string): Exercise => {
   // The exports of a CommonJS file are in its default export.
   const values = [exports, Object(exports.default)].flatMap((one) => Object.values(one));
-  return exercisesAmong(values)[0] ?? courseExercise(name)!;
+  return exercisesAmong(values)[0] ?? findExercise(name)!;
 };
 
 /**

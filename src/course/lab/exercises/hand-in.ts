@@ -2,7 +2,6 @@ import { isObject } from "../../../model/arguments/check-argument.ts";
 import type { AnyBound } from "../../../model/index.ts";
 import type { Parameters } from "../../../tools/checkers/index.ts";
 import { type AnyScenario, choice, type Setup, scenario, UsageError } from "../../../tools/simulator/index.ts";
-import { gradedRuns, onlyUsualRuns } from "../../../tools/simulator/scenario/graded-runs.ts";
 import { noteHandIn } from "../../../tools/simulator/scenario/graders-modules.ts";
 import {
   type Exercise,
@@ -109,11 +108,9 @@ export const handInScenario = (exercise: Exercise, exports: HandInExports): AnyS
     setup: (parameters) => {
       const test = selectedTest(exercise, parameters);
       // An exercise may remember its measurements by the object of the stacks.
-      const setup =
-        parameters.stage === untimedStage
-          ? untimed(() => setupOf(exercise, { ...stacks }, test))
-          : setupOf(exercise, stacks, test);
-      return { [gradedRuns]: onlyUsualRuns, ...setup };
+      return parameters.stage === untimedStage
+        ? untimed(() => setupOf(exercise, { ...stacks }, test))
+        : setupOf(exercise, stacks, test);
     },
   });
 };

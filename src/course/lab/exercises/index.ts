@@ -4,7 +4,6 @@ import { vectorClocksExercise } from "../../textbook/clocks/logical/exercise/exe
 import { twoPhaseCommitExercise } from "../../textbook/commit/exercise/exercise.ts";
 import { keyValueExercise } from "../../textbook/consensus/key-value/exercise/exercise.ts";
 import { paxosExercise } from "../../textbook/consensus/paxos/exercise/exercise.ts";
-import { withElectionTests } from "../../textbook/consensus/raft/exercise/elections.ts";
 import { raftExercise } from "../../textbook/consensus/raft/exercise/exercise.ts";
 import { raftSnapshotsExercise } from "../../textbook/consensus/raft/snapshots/exercise/exercise.ts";
 import type { Exercise } from "../../textbook/exercise.setup.ts";
@@ -12,9 +11,9 @@ import { echoExercise } from "../../textbook/links/exercise/exercise.ts";
 import { atomicRegisterExercise } from "../../textbook/registers/exercise/exercise.ts";
 import { exactlyOnceRpcExercise } from "../../textbook/rpc/exercise/exercise.ts";
 import { shardedStoreExercise } from "../../textbook/sharding/exercise/exercise.ts";
-import { withShapedRuns } from "./shaped-runs.ts";
 
-const definitions: readonly Exercise[] = [
+/** Every exercise, in the order of the course. */
+export const exercises: readonly Exercise[] = [
   echoExercise,
   exactlyOnceRpcExercise,
   vectorClocksExercise,
@@ -29,17 +28,6 @@ const definitions: readonly Exercise[] = [
   shardedStoreExercise,
 ];
 
-/** Every exercise as the course grades it, in the order of the course. */
-export const exercises: readonly Exercise[] = definitions
-  .map((exercise) => (exercise === raftExercise ? withElectionTests(exercise) : exercise))
-  .map(withShapedRuns);
-
-export const courseExercise = (name: unknown): Exercise | undefined =>
-  exercises.find((exercise) => exercise.name === name);
-
-/**
- * The exercise of the course with this name, or undefined. Your variation of it keeps its runs and scores, so it lacks what
- * the course adds: the shaped runs of `all-faults`, and in `raft` the tests `election` and `leader-fails`.
- */
+/** The exercise of the course with this name, or undefined. */
 export const findExercise = (name: unknown): Exercise | undefined =>
-  definitions.find((exercise) => exercise.name === name);
+  exercises.find((exercise) => exercise.name === name);

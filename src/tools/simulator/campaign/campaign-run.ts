@@ -7,19 +7,15 @@ import { hashPlain, PlainDataError } from "../../../model/index.ts";
 import { blackBoxesOf } from "../engine/black-box.ts";
 import { type RunOptions, runOnce } from "../engine/run.ts";
 import type { AfterStep, ProcessContents, RunResult, RunSource } from "../engine/run-input.ts";
-import { gradedRunsOf } from "../scenario/graded-runs.ts";
 import type { Prepared } from "../scenario/prepare.ts";
 import { usualRuns } from "./run-sources.ts";
 
 /** It shares no factor with the periods of the kinds of run, so that each kind gets its share. */
 const fullyHashedEvery = 17;
 
-/** A hand-in must keep its score, and the hash of a black box shows whether its run repeats. */
+/** The hash of a black box shows whether its run repeats. */
 const isFullyHashed = ({ setup }: Prepared, at: number): boolean =>
-  at < usualRuns ||
-  at % fullyHashedEvery === 0 ||
-  gradedRunsOf(setup) !== undefined ||
-  blackBoxesOf(setup) !== undefined;
+  at < usualRuns || at % fullyHashedEvery === 0 || blackBoxesOf(setup) !== undefined;
 
 const isPlain = (contents: ProcessContents): boolean => {
   try {

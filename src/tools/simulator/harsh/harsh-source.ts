@@ -1,7 +1,6 @@
 import type { Edit } from "../../../model/index.ts";
 import type { RunSource } from "../engine/run-input.ts";
 import { byRoundEdit, isByRoundEdit } from "../faults/rounds/round-runs.ts";
-import { addedRunEdit, fittedRuns } from "../scenario/graded-runs.ts";
 import { tinyLimitsEdit } from "../scenario/tiny-limits.ts";
 import { isShapeEdit, type Shape, shapeEdit } from "./shapes/shape.ts";
 
@@ -37,20 +36,17 @@ export const shapedSource = (seed: number, shape: Shape): RunSource => ({
   edits: [harshEdit, shapeEdit(shape)],
 });
 
-/** What a search may ask of a scenario's `swarm`. Shrinking may set their values to 0 again. */
-const swarmEdits = [tinyLimitsEdit, ...fittedRuns.map(addedRunEdit)];
-
-const isSwarmEdit = ({ name, value }: Edit): boolean => value === 1 && swarmEdits.some((one) => one.name === name);
+/** Shrinking may set its value to 0 again. */
+const isTinyLimitsEdit = ({ name, value }: Edit): boolean => value === 1 && name === tinyLimitsEdit.name;
 
 /** Whether an edit chooses the kind of run. A search makes such edits, and shrinking makes the others. */
 export const isSearchEdit = (edit: Edit): boolean =>
-  isHarshEdit(edit) || isByRoundEdit(edit) || isShapeEdit(edit) || isSwarmEdit(edit);
+  isHarshEdit(edit) || isByRoundEdit(edit) || isShapeEdit(edit) || isTinyLimitsEdit(edit);
 
 /** The source of the run that a search made, given the edits of its shrunk counterexample. */
 export const unshrunkSource = (seed: number, edits: readonly Edit[]): RunSource => {
   const ofKind = edits.filter((edit) => isByRoundEdit(edit) || isShapeEdit(edit));
-  const ofSwarm = swarmEdits.filter(({ name }) => edits.some((edit) => edit.name === name));
-  const isAddedPlain = ofSwarm.some(({ name }) => name === addedRunEdit("plain").name);
-  const isPlain = ofKind.length === 0 && (isPlainSeed(seed) || isAddedPlain);
+  const ofSwarm = edits.some(({ name }) => name === tinyLimitsEdit.name) ? [tinyLimitsEdit] : [];
+  const isPlain = ofKind.length === 0 && isPlainSeed(seed);
   return { kind: "seed", seed, edits: [...(isPlain ? [] : [harshEdit]), ...ofKind, ...ofSwarm] };
 };

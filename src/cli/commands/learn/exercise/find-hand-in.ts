@@ -1,7 +1,7 @@
 import { statSync } from "node:fs";
 import { basename, dirname, relative, resolve, sep } from "node:path";
 import type { Imports, Result } from "../../../../course/grading/grade.ts";
-import { courseExercise } from "../../../../course/lab/exercises/index.ts";
+import { findExercise } from "../../../../course/lab/exercises/index.ts";
 import { declaredExercise, type Exercise } from "../../../../course/textbook/exercise.setup.ts";
 import { quoteBack } from "../../../../model/text/nearest.ts";
 import { errorText } from "../../../../service/host/error-text.ts";
@@ -64,8 +64,8 @@ const entryOfFile = (file: string, { path: source, read }: StudentFile, wanted: 
   const name = declaredExercise(text);
   if (name === undefined) return refused(file, `it lacks the line ${exerciseLine()} of its starting file`);
   if (wanted !== undefined && name !== wanted.name)
-    return refused(file, `it solves ${courseExercise(name)?.name ?? quoteBack(name)}, not ${wanted.name}`);
-  const exercise = wanted ?? courseExercise(name);
+    return refused(file, `it solves ${findExercise(name)?.name ?? quoteBack(name)}, not ${wanted.name}`);
+  const exercise = wanted ?? findExercise(name);
   if (exercise !== undefined) return { kind: "hand-in", file, source, exercise };
   return refused(file, `the course has no exercise ${quoteBack(name)}. For a teacher's own, add --exercise FILE`);
 };

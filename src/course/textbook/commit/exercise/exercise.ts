@@ -124,7 +124,7 @@ export const twoPhaseCommitExercise: Exercise<"coordinator" | "participant"> = d
       restartsTest({ points: 10, processes: 4, runs: 300 }),
     ],
     [
-      allFaultsTest({ points: 9, processes: 4, runs: 1_300 }),
+      allFaultsTest({ points: 9, processes: 4, runs: 1_625 }),
       sizeTest("two-participants", { points: 9, processes: 3, runs: 500 }),
       sizeTest("four-participants", { points: 9, processes: 5, runs: 300 }),
     ],

@@ -42,7 +42,7 @@ export const echoExercise: Exercise<"protocol"> = defineExercise({
     [basicTest({ points: 40, processes: 2, runs: 10 }, 100)],
     [lossTest({ points: 40, processes: 2, runs: 100 })],
     [
-      allFaultsTest({ points: 10, processes: 2, runs: 200 }),
+      allFaultsTest({ points: 10, processes: 2, runs: 250 }),
       sizeTest("five-processes", { points: 10, processes: 5, runs: 50 }),
     ],
   ),

@@ -65,7 +65,7 @@ export const atomicRegisterExercise: Exercise<"protocol"> = defineExercise({
     [concurrentTest({ points: 20, processes: 3, runs: 200 })],
     [partitionsTest({ points: 10, processes: 3, runs: 150 }), crashesTest({ points: 15, processes: 3, runs: 150 })],
     [
-      allFaultsTest({ points: 7, processes: 3, runs: 1_200 }),
+      allFaultsTest({ points: 7, processes: 3, runs: 1_500 }),
       sizeTest("four-processes", { points: 5, processes: 4, runs: 300 }),
       sizeTest("five-processes", { points: 5, processes: 5, runs: 400 }),
       manyRequestsTest({ points: 5, processes: 3, runs: 30 }, 8),

@@ -83,7 +83,7 @@ export const exactlyOnceRpcExercise: Exercise<"client" | "server"> = defineExerc
       restartsTest({ points: 10, processes: 3, runs: 300 }),
     ],
     [
-      allFaultsTest({ points: 7, processes: 3, runs: 1_500 }),
+      allFaultsTest({ points: 7, processes: 3, runs: 1_875 }),
       sizeTest("three-clients", { points: 7, processes: 4, runs: 300 }),
       sizeTest("four-clients", { points: 7, processes: 5, runs: 300 }),
       manyRequestsTest({ points: 6, processes: 3, runs: 30 }, 6),

@@ -1,6 +1,5 @@
 import { type AnyBound, among, type Bound, type NodeId, type Port } from "../../../../model/index.ts";
 import type { Draw, Process, Setup } from "../../../../tools/simulator/index.ts";
-import { isAddedRun } from "../../../../tools/simulator/scenario/graded-runs.ts";
 import { callProperties } from "../../consensus/key-value/exercise/properties.ts";
 import { deposedLeader } from "../../consensus/key-value/exercise/schedules.ts";
 import { timeScaleOf } from "../../consensus/key-value/exercise/time-scale.ts";
@@ -64,11 +63,15 @@ const processesOf = ({ client, server }: Stacks, cluster: Cluster): readonly Pro
 /** A late copy of a shard arrives after that shard has moved on, or back. */
 const lateCopies = { duplication: 0.3, copyDelayMsMax: 1_500 };
 
-const variantOf = (cluster: Cluster, draw: Draw): Variant => ({
-  // A later call would rescue a new leader that is stuck.
-  ...(isAddedRun(draw, "reigns") && { workload: amidMoves(cluster, 1, 250) }),
+const variantOf = (draw: Draw): Variant => ({
   faults: draw.pick("crashes", [{ crashes: 4 }, { crashes: 12, downMsMax: 50 }]),
   dials: draw.chance("late copies", 0.5) ? lateCopies : {},
+});
+
+/** Solutions mostly get stuck after a change of leader. A later call would rescue them, so each client makes only one. */
+const withReigns = (cluster: Cluster, draw: Draw): Variant => ({
+  ...variantOf(draw),
+  ...(draw.chance("reigns", 0.55) && { shape: "reigns", workload: amidMoves(cluster, 1, 250) }),
 });
 
 /** One group and one client. */
@@ -90,7 +93,7 @@ const setupOf = (stacks: Stacks, test: Pick<ExerciseTest, "stage" | "processes">
     patienceMs: test.processes === smallest ? Math.ceil(100 + 3_000 * Math.min(1, scale)) : 5_000,
     dials: { gstMs: 0 },
     ...(test.stage === "faults" && {
-      swarm: (draw) => variantOf(cluster, draw),
+      swarm: (draw) => (cluster.groups.length === 2 ? withReigns(cluster, draw) : variantOf(draw)),
       windowMs: faultsMs,
       dials: { gstMs: 1_000, chaosDelayMsMax: 150 },
     }),
@@ -195,7 +198,7 @@ const hardTests = [
     { points: 2, processes: 9, runs: 24 },
     isolatedServer,
   ),
-  allFaultsTest({ points: 6, processes: 9, runs: 60 }),
+  allFaultsTest({ points: 6, processes: 9, runs: 156 }),
   {
     name: "three-groups",
     text: "All faults, while a third group joins, and then one group leaves and is shut down.",

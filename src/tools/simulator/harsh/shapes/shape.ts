@@ -39,8 +39,9 @@ const allows = ({ setup, model, dials }: Site, shape: Shape): boolean => {
 /** The shapes that a search of this scenario can use. */
 export const shapesOf = (site: Site): readonly Shape[] => allShapes.filter((shape) => allows(site, shape));
 
-/** The shape that a run's edits ask for. The budget that `swarm` has drawn for this run may rule it out. */
+/** The shape that the setup or a run's edits ask for. The budget that `swarm` has drawn for this run may rule it out. */
 export const shapeOfRun = (input: RunInput): Shape | undefined => {
-  const shape = allShapes[input.choices.forced(shapeDecision, 0, 0) - 1];
+  const searched = allShapes[input.choices.forced(shapeDecision, 0, 0) - 1];
+  const shape = input.setup.shape ?? searched;
   return shape !== undefined && allows(input, shape) ? shape : undefined;
 };

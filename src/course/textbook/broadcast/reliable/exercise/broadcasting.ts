@@ -65,7 +65,7 @@ export const broadcastTests = (crashesMax: number, broadcasts: number): readonly
     [concurrentTest({ points: 20, processes: 3, runs: 300 })],
     [partitionsTest({ points: 10, processes: 4, runs: 150 }), crashesTest({ points: 15, processes: 4, runs: 300 })],
     [
-      allFaultsTest({ points: 7, processes: 4, runs: 1_000 }),
+      allFaultsTest({ points: 7, processes: 4, runs: 1_250 }),
       sizeTest("three-processes", { points: 7, processes: 3, runs: 400 }),
       sizeTest("five-processes", { points: 7, processes: 5, runs: 500 }),
       manyRequestsTest({ points: 6, processes: 3, runs: 30 }, 12),

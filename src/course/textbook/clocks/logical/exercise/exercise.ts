@@ -64,7 +64,7 @@ export const vectorClocksExercise: Exercise<"protocol"> = defineExercise({
     [concurrentTest({ points: 20, processes: 3, runs: 300 })],
     [partitionsTest({ points: 10, processes: 3, runs: 200 }), crashesTest({ points: 10, processes: 3, runs: 200 })],
     [
-      allFaultsTest({ points: 7, processes: 4, runs: 600 }),
+      allFaultsTest({ points: 7, processes: 4, runs: 750 }),
       sizeTest("two-processes", { points: 7, processes: 2, runs: 200 }),
       sizeTest("five-processes", { points: 7, processes: 5, runs: 300 }),
       manyRequestsTest({ points: 6, processes: 3, runs: 30 }, 6),

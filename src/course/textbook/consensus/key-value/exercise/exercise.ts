@@ -188,7 +188,7 @@ export const keyValueExercise: Exercise<Role> = defineExercise({
       ),
     ],
     [
-      allFaultsTest({ points: 8, processes: 6, runs: 300 }),
+      allFaultsTest({ points: 8, processes: 6, runs: 375 }),
       sizeTest("five-servers", { points: 6, processes: 8, runs: 60 }),
       changedTest(
         "many-requests",

@@ -124,7 +124,7 @@ export const paxosExercise: Exercise<"protocol"> = defineExercise({
       restartsTest({ points: 8, processes: 3, runs: 400 }),
     ],
     [
-      allFaultsTest({ points: 9, processes: 3, runs: 2_500 }),
+      allFaultsTest({ points: 9, processes: 3, runs: 3_125 }),
       sizeTest("four-processes", { points: 9, processes: 4, runs: 500 }),
       sizeTest("five-processes", { points: 9, processes: 5, runs: 1_000 }),
     ],

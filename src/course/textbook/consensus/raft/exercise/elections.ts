@@ -1,7 +1,7 @@
 // The tests that a Raft passes as soon as its election works. They make no request, so they need no log.
 import { type AnyProperty, property } from "../../../../../tools/checkers/index.ts";
 import type { Setup } from "../../../../../tools/simulator/index.ts";
-import { type Exercise, type ExerciseTest, stages } from "../../../exercise.setup.ts";
+import type { ExerciseTest } from "../../../exercise.setup.ts";
 import { stableLeader } from "./stable-leader.ts";
 
 const noRequests: Setup["workload"] = () => [];
@@ -11,7 +11,7 @@ const idleWindows = 18;
 
 const fewLeaders = stableLeader(true);
 
-const electionTest: ExerciseTest = {
+export const electionTest: ExerciseTest = {
   name: "election",
   text: "The servers elect a leader, and keep it. Nothing fails, and no request comes.",
   stage: "no-faults",
@@ -27,7 +27,7 @@ const electionTest: ExerciseTest = {
   }),
 };
 
-const leaderFailsTest: ExerciseTest = {
+export const leaderFailsTest: ExerciseTest = {
   name: "leader-fails",
   text: "The servers elect new leaders under all faults. No request comes.",
   stage: "faults",
@@ -48,7 +48,7 @@ interface Leadership {
 }
 
 /** In tests with requests, Progress says more, and this property would only make their runs longer. */
-const leaderElection = ({ name: test }: ExerciseTest): AnyProperty =>
+export const leaderElection = ({ name: test }: ExerciseTest): AnyProperty =>
   property<Leadership>({
     id: "LeaderElection",
     name: "Leader election",
@@ -69,30 +69,3 @@ const leaderElection = ({ name: test }: ExerciseTest): AnyProperty =>
       return `process ${newest.node} crashes as the leader of term ${newest.term}, and no server is elected after that`;
     },
   });
-
-/** The points that each of these tests gives to the two new ones. */
-const givenPoints: { readonly [test: string]: number } = {
-  basic: electionTest.points,
-  concurrent: leaderFailsTest.points,
-};
-
-const hint = `- Begin with rules 1 to 3 and 7, and an empty log. That passes the tests
-  \`${electionTest.name}\` and \`${leaderFailsTest.name}\`.`;
-
-const byStage = (one: ExerciseTest, other: ExerciseTest): number =>
-  stages.indexOf(one.stage) - stages.indexOf(other.stage);
-
-/** Adds the two tests to the exercise `raft`. No test of the log needs them, since their mistakes show there too. */
-export const withElectionTests = (raft: Exercise): Exercise => ({
-  ...raft,
-  task: `${raft.task}\n${hint}`,
-  setup: (stacks, test) => {
-    const usual = raft.setup(stacks, test);
-    return { ...usual, properties: [...usual.properties, leaderElection(test)] };
-  },
-  tests: [
-    electionTest,
-    leaderFailsTest,
-    ...raft.tests.map((test) => ({ ...test, points: test.points - (givenPoints[test.name] ?? 0) })),
-  ].toSorted(byStage),
-});

@@ -1,7 +1,6 @@
 import type { AnyBound } from "../../../../../model/index.ts";
 import type { Draw, Script, Setup } from "../../../../../tools/simulator/index.ts";
-import { isAddedRun } from "../../../../../tools/simulator/scenario/graded-runs.ts";
-import type { Exercise, ExerciseTest, Variant } from "../../../exercise.setup.ts";
+import { type Exercise, type ExerciseTest, stages, type Variant } from "../../../exercise.setup.ts";
 import { defineExercise } from "../../../exercise-definition.setup.ts";
 import {
   allFaultsTest,
@@ -19,6 +18,7 @@ import {
 import { atDrawnScale, stretched } from "../../../exercise-timing.setup.ts";
 import { letterOf, minorityOf, peers, unguessable } from "../../../exercise-workloads.setup.ts";
 import { withClient } from "./client.ts";
+import { electionTest, leaderElection, leaderFailsTest } from "./elections.ts";
 import { figure8, figure8RetryMs } from "./figure-8.ts";
 import { longLog } from "./long-log.ts";
 import { delayed, inEitherOrder, phasesRetryMs } from "./phases.ts";
@@ -59,7 +59,7 @@ const variantOf = (
   diskScale: number,
   draw: Draw,
 ): Variant => {
-  if (isAddedRun(draw, "plain")) return longLog(draw);
+  if (test.processes === 3 && draw.chance("long log", 0.03)) return longLog(draw);
   // Among three servers, a single vote or acknowledgement completes a majority. So a wrong count shows only with more
   // servers.
   if (test.processes > 3 && draw.chance("many duplicates", 0.75))
@@ -90,6 +90,7 @@ const setupAt = (protocol: AnyBound, test: ExerciseTest, scale: number, diskScal
       validity,
       progress,
       stableLeader(test.setup === stableLeaderTest.setup),
+      leaderElection(test),
     ],
     bounds: { dormant: ["retry"] },
     f: minorityOf(processes),
@@ -148,6 +149,69 @@ const stableLeaderTest: ExerciseTest<"protocol"> = plannedTest(
   () => idleServers,
 );
 
+const logTests = inLevels(
+  [basicTest({ points: 5, processes: 3, runs: 10 }, 300)],
+  [concurrentTest({ points: 5, processes: 3, runs: 40 })],
+  [
+    lossTest({ points: 8, processes: 3, runs: 50 }),
+    partitionsTest({ points: 8, processes: 3, runs: 200 }),
+    restartsTest({ points: 8, processes: 3, runs: 120 }),
+  ],
+  [
+    allFaultsTest({ points: 9, processes: 3, runs: 1_120 }),
+    sizeTest("four-servers", { points: 9, processes: 4, runs: 80 }),
+    sizeTest("five-servers", { points: 9, processes: 5, runs: 250 }),
+  ],
+  [
+    plannedTest(
+      {
+        name: "figure-8",
+        text: "An old entry reaches a majority, and is then overwritten.",
+        points: 6,
+        processes: 3,
+        runs: 300,
+      },
+      figure8RetryMs,
+      figure8,
+    ),
+    plannedTest(
+      {
+        name: "re-election",
+        text: "A leader loses entries, and is then elected again.",
+        points: 4,
+        processes: 5,
+        runs: 100,
+      },
+      phasesRetryMs,
+      (draw) => inEitherOrder(secondReign, 5, draw),
+    ),
+    plannedTest(
+      {
+        name: "stale-refusal",
+        text: "A leader gets a refusal of a request from an old term.",
+        points: 4,
+        processes: 3,
+        runs: 300,
+      },
+      phasesRetryMs,
+      (draw, startDelayMs) => inEitherOrder(delayed(staleRefusal, startDelayMs), 3, draw),
+    ),
+    stableLeaderTest,
+  ],
+  [
+    exhaustiveTest("one request", {
+      points: 6,
+      processes: 2,
+      bounds: { crashesMax: 1, timeoutsMax: 2, statesMax: 200_000, sync: "at once", network: "multiset" },
+    }),
+    budgetTest("an election and 10 requests", { points: 5, processes: 3, messagesMax: 600 }),
+  ],
+  [processesTest],
+);
+
+const byStage = (one: ExerciseTest, other: ExerciseTest): number =>
+  stages.indexOf(one.stage) - stages.indexOf(other.stage);
+
 export const raftExercise: Exercise<"protocol"> = defineExercise({
   name: "raft",
   title: "Raft: leader election and log replication",
@@ -157,63 +221,6 @@ export const raftExercise: Exercise<"protocol"> = defineExercise({
   starter,
   task,
   setup: ({ protocol }, test) => setupOf(protocol, test),
-  tests: inLevels(
-    [basicTest({ points: 10, processes: 3, runs: 10 }, 300)],
-    [concurrentTest({ points: 10, processes: 3, runs: 40 })],
-    [
-      lossTest({ points: 8, processes: 3, runs: 50 }),
-      partitionsTest({ points: 8, processes: 3, runs: 200 }),
-      restartsTest({ points: 8, processes: 3, runs: 120 }),
-    ],
-    [
-      allFaultsTest({ points: 9, processes: 3, runs: 800 }),
-      sizeTest("four-servers", { points: 9, processes: 4, runs: 80 }),
-      sizeTest("five-servers", { points: 9, processes: 5, runs: 250 }),
-    ],
-    [
-      plannedTest(
-        {
-          name: "figure-8",
-          text: "An old entry reaches a majority, and is then overwritten.",
-          points: 6,
-          processes: 3,
-          runs: 300,
-        },
-        figure8RetryMs,
-        figure8,
-      ),
-      plannedTest(
-        {
-          name: "re-election",
-          text: "A leader loses entries, and is then elected again.",
-          points: 4,
-          processes: 5,
-          runs: 100,
-        },
-        phasesRetryMs,
-        (draw) => inEitherOrder(secondReign, 5, draw),
-      ),
-      plannedTest(
-        {
-          name: "stale-refusal",
-          text: "A leader gets a refusal of a request from an old term.",
-          points: 4,
-          processes: 3,
-          runs: 300,
-        },
-        phasesRetryMs,
-        (draw, startDelayMs) => inEitherOrder(delayed(staleRefusal, startDelayMs), 3, draw),
-      ),
-      stableLeaderTest,
-    ],
-    [
-      exhaustiveTest("one request", {
-        points: 6,
-        processes: 2,
-        bounds: { crashesMax: 1, timeoutsMax: 2, statesMax: 200_000, sync: "at once", network: "multiset" },
-      }),
-      budgetTest("an election and 10 requests", { points: 5, processes: 3, messagesMax: 600 }),
-    ],
-    [processesTest],
-  ),
+  // No test of the log needs the tests of the election, since their mistakes show there too.
+  tests: [electionTest, leaderFailsTest, ...logTests].toSorted(byStage),
 });

@@ -3,7 +3,8 @@
 //
 // 1. A leader commits a burst of commands, more than a usual batch.
 // 2. One server is cut off, and gets a few more. If it leads, they stay uncommitted, while the others commit their own.
-// 3. All servers are alone, so the next leader is a new one, and has to search for the end of the common entries.
+// 3. All servers are alone, and then the others elect a leader anew. So that leader knows nothing of the first server,
+//    and has to search for the end of the common entries.
 import type { Draw } from "../../../../../tools/simulator/index.ts";
 import type { Variant } from "../../../exercise.setup.ts";
 import { inPhases, requestsAt } from "./phases.ts";
@@ -24,6 +25,7 @@ export const longLog = (draw: Draw): Variant => {
       [cutAtMs, [servers.join("")]],
       [2_200, [others.join("")]],
       [2_700, []],
+      [3_200, [others.join("")]],
     ],
     servers.length,
     0,

@@ -46,7 +46,9 @@ Hints:
 - Use an election timeout of 150 to 300 ms, and a heartbeat every 50 ms. Other
   values work too: the tests time your elections, and stretch their faults to
   them. Keep the timeout between 50 ms and 5 s, and vary it among the servers.
-- A reply may arrive twice or late. Let it say which index it confirms.`;
+- A reply may arrive twice or late. Let it say which index it confirms.
+- Begin with rules 1 to 3 and 7, and an empty log. That passes the tests
+  \`election\` and \`leader-fails\`.`;
 
 export const starter: string = `import { type Bound, type Links, type Log, type Module, network, type Port, stack } from "quorate";
 

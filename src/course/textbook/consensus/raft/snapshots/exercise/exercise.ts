@@ -160,7 +160,7 @@ export const raftSnapshotsExercise: Exercise<"protocol"> = defineExercise({
         { points: 10, processes: 3, runs: 40 },
         slowDisk,
       ),
-      allFaultsTest({ points: 10, processes: 3, runs: 400 }),
+      allFaultsTest({ points: 10, processes: 3, runs: 500 }),
       sizeTest("four-servers", { points: 5, processes: 4, runs: 40 }),
       sizeTest("five-servers", { points: 5, processes: 5, runs: 40 }),
     ],
