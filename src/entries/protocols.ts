@@ -252,7 +252,6 @@ export * from "./protocols/data-stores.ts";
 
 // Practical Byzantine fault tolerance.
 
-export { pbftClient, pbftReplica } from "../course/service-scenarios/pbft/bug-option.ts";
 export type {
   Application,
   Invocations,
@@ -260,3 +259,4 @@ export type {
   PbftOptions,
   PbftReplica,
 } from "../service/consensus/pbft/index.ts";
+export { pbftClient, pbftReplica } from "../service/consensus/pbft/index.ts";

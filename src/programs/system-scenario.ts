@@ -91,13 +91,11 @@ const starterOf = (plan: SystemPlan, budget: SystemFaults): StartBoxes => {
   const hasBudget = faultKinds.some((kind) => budget[kind]);
   let sweep: Sweep | undefined;
   return (engine) => {
-    const place = engine.choices.forced(sweepDecision, 0, 0);
-    // The replay strings of earlier releases have no place, and keep their runs.
-    const searched = place === 0 ? plan : { ...plan, failureToStart };
-    if (!hasBudget || (isLost && place > 0)) return new SystemRun(searched, engine, noFaults);
+    const probed = { ...plan, failureToStart };
+    if (!hasBudget || isLost) return new SystemRun(probed, engine, noFaults);
     sweep ??= sweepOf(plan, budget, probe);
-    const swept = place === 0 ? plan : { ...searched, steps: sweep.steps };
-    return new SystemRun(swept, engine, sweep.plan(engine.choices, place));
+    const place = engine.choices.forced(sweepDecision, 0, 0);
+    return new SystemRun({ ...probed, steps: sweep.steps }, engine, sweep.plan(engine.choices, place));
   };
 };
 

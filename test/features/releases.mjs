@@ -42,7 +42,7 @@ export const releases = {
   },
   "releases: run hashes": {
     sources: ["src/tools/simulator/engine/run-hashes.ts"],
-    works: "test/determinism/determinism.slow.test.ts: the hash that it gave in release",
+    works: "test/determinism/determinism.slow.test.ts: gives its stored hash",
     refuses: "test/determinism/determinism.slow.test.ts: reports the first event",
   },
   "releases: an operator's folder and log": {

@@ -107,8 +107,7 @@ describe("an entry", () => {
     "./explore": [...tools, "tools/explorer"],
     // `runMoves` draws its run as a search does.
     "./lesson": [...tools, "tools/lesson-engine", "tools/reports"],
-    // PBFT's deprecated option `bug` needs its faulty replicas.
-    "./protocols": [...machines, "course/textbook", "course/service-scenarios/pbft"],
+    "./protocols": [...machines, "course/textbook"],
     "./lab-raft": lab,
     "./machines": machines,
     "./client": client,
@@ -230,7 +229,7 @@ describe("a search", () => {
   });
 
   it("of a reference model loads no textbook", async () =>
-    expect(textbookIn(await quorate("explore", "reference/two-phase-commit"))).toEqual([]));
+    expect(textbookIn(await quorate("explore", "reference/abd"))).toEqual([]));
 
   it("of a scenario of the lab loads its topic and what that needs, once", async () => {
     const loaded = await quorate("run", "registers/abd", "--runs", "20", "--workers", "1");

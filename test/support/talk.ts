@@ -67,7 +67,6 @@ export const talking = (
 ): AnyScenario =>
   scenario({
     id: "test/talking",
-    rows: [],
     title: "a test",
     model,
     parameters: {},

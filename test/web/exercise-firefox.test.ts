@@ -1,12 +1,11 @@
 // Firefox writes stack traces and error messages in its own way.
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { type Browser, launch } from "puppeteer-core";
 import { expect, it, onTestFinished } from "vitest";
-import { findFirefox } from "../../scripts/test/firefox.mjs";
 import { replaced, solutionText } from "../exercises/cases.ts";
 import { configuredLimitMs } from "../support/until.ts";
 import { staticStudio } from "./exercise-controls.ts";
+import { launchFirefox } from "./launch.ts";
 
 const own = `import { defineExercise, findExercise } from "quorate";
   const usual = findExercise("reliable-broadcast");
@@ -27,15 +26,6 @@ const mistakes = [
   ['fetch("/reached");', "fetch is not defined"],
   ["(message as any).text = 1;", "modify a copy instead"],
 ] as const;
-
-/** Playwright drives only its own build of Firefox. Puppeteer speaks WebDriver BiDi with the system's. */
-const launchFirefox = (): Promise<Browser> =>
-  launch({
-    browser: "firefox",
-    executablePath: findFirefox(),
-    // The test needs only 127.0.0.1, and Firefox's own services must reach nothing.
-    extraPrefsFirefox: { "network.dns.disabled": true, "network.trr.mode": 5 },
-  });
 
 it("in Firefox, a student's error has its line and its run, and fails the test of a teacher's exercise", async () => {
   const browser = await launchFirefox();

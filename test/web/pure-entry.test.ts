@@ -4,9 +4,11 @@ import type { AddressInfo } from "node:net";
 import { join, normalize } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { Browser } from "playwright-core";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { scenarios } from "quorate/scenarios";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { runHashes } from "#tools";
 import { configuredLimitMs } from "../support/until.ts";
-import { launchChromium } from "./launch.ts";
+import { launchChromium, launchFirefox } from "./launch.ts";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
 
@@ -21,6 +23,8 @@ const server = createServer((request, response) => {
   );
 });
 let browser: Browser;
+
+const siteUrl = (): string => `http://127.0.0.1:${(server.address() as AddressInfo).port}/`;
 
 beforeAll(async () => {
   await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
@@ -38,7 +42,7 @@ describe("the pure entries in Chromium", () => {
     async (room) => {
       const page = await browser.newPage();
       page.setDefaultTimeout(configuredLimitMs());
-      await page.goto(`http://127.0.0.1:${(server.address() as AddressInfo).port}/`);
+      await page.goto(siteUrl());
       const path = `/entries/${room === "." ? "quorate" : room}.js`;
       // The script is a string, because the test runner would rewrite an import() inside a function.
       const names = await page.evaluate(`import(${JSON.stringify(path)}).then((room) => Object.keys(room).sort())`);
@@ -50,19 +54,29 @@ describe("the pure entries in Chromium", () => {
 });
 
 describe("determinism", () => {
+  const script = `Promise.all([import("/entries/scenarios.js"), import("/entries/internal/tools.js")])
+    .then(([{ scenarios }, { runHashes }]) => runHashes(scenarios, [1, 2, 3]))`;
+
+  const expectNodesHashes = (hashes: unknown): void => {
+    expect(scenarios.length).toBeGreaterThan(0);
+    expect(hashes).toEqual(runHashes(scenarios, [1, 2, 3]));
+  };
+
   it("the same seed gives the same hash in Chromium as in Node", async () => {
     const page = await browser.newPage();
     page.setDefaultTimeout(configuredLimitMs());
-    await page.goto(`http://127.0.0.1:${(server.address() as AddressInfo).port}/`);
-    const script = `Promise.all([import("/entries/scenarios.js"), import("/entries/internal/tools.js")])
-      .then(([{ scenarios }, { runHashes }]) => runHashes(scenarios, [1, 2, 3]))`;
-    const inChromium = await page.evaluate(script);
-    const lab = (await import(join(root, "dist/entries/scenarios.js"))) as { scenarios: readonly unknown[] };
-    const { runHashes } = (await import(join(root, "dist/entries/internal/tools.js"))) as {
-      runHashes(scenarios: readonly unknown[], seeds: readonly number[]): readonly unknown[];
-    };
-    expect(lab.scenarios.length).toBeGreaterThan(0);
-    expect(inChromium).toEqual(runHashes(lab.scenarios, [1, 2, 3]));
+    await page.goto(siteUrl());
+    expectNodesHashes(await page.evaluate(script));
     await page.close();
+  });
+
+  // Chromium and Node share V8, so only Firefox shows what depends on the engine.
+  it("the same seed gives the same hash in Firefox as in Node", async () => {
+    const firefox = await launchFirefox();
+    onTestFinished(() => firefox.close());
+    const page = await firefox.newPage();
+    page.setDefaultTimeout(configuredLimitMs());
+    await page.goto(siteUrl());
+    expectNodesHashes(await page.evaluate(script));
   });
 });

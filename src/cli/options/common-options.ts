@@ -46,7 +46,3 @@ export const verboseOption = (): Option =>
   new Option("--verbose", "if all properties hold, also say what happened in the runs, and which faults were injected");
 
 export const cacheOption = (): Option => new Option("--no-cache", "ignore cached results of earlier searches");
-
-/** An old name of a flag, which keeps working but is hidden from --help. `key` is the current name in camel case. */
-export const deprecatedAlias = (flag: string, key: string): Option =>
-  new Option(flag).hideHelp().implies({ [key]: true });

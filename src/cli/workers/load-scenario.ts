@@ -78,7 +78,7 @@ const loadFile = async (path: string, name: string | undefined, given?: string):
   const exported = chooseExport(exports, name, path);
   const wrong = complaint(exported);
   if (wrong !== undefined) throw usage(`the scenario in ${path} is incomplete: ${wrong}.`);
-  const scenario = { title: exported["id"], rows: [], ...exported } as unknown as Scenario;
+  const scenario = { title: exported["id"], ...exported } as unknown as Scenario;
   return { scenario, replayId: `file:${hash}`, file: path };
 };
 

@@ -1,22 +1,22 @@
-import { realpathSync, statSync } from "node:fs";
+import { realpathSync } from "node:fs";
 import { basename } from "node:path";
 import { usage } from "../../tools/errors/cli-error.ts";
 import { sourceHash } from "../../tools/package/source-hash.ts";
 import type { Loaded } from "../../tools/searches/loaded.ts";
 import { messageWithLine } from "../../tools/simulator/engine/exception-text.ts";
 import type { AnyScenario, Scenario } from "../../tools/simulator/index.ts";
-import { hashOfProgram } from "../../tools/user-files/build-bundle.ts";
 import { loadError } from "../../tools/user-files/load-error.ts";
 import { isModulePath } from "../../tools/user-files/module-path.ts";
+import { hashOfProgram } from "../../tools/user-files/program-hash.ts";
 import type { HandInParts } from "../bundler/bundle-files.ts";
 import { handInScenario, selectedTest, stackOf } from "../lab/exercises/hand-in.ts";
-import { courseExercise } from "../lab/exercises/index.ts";
+import { findExercise } from "../lab/exercises/index.ts";
 import { withoutVariables } from "../lab/exercises/without-variables.ts";
 import { declaredExercise, type Exercise } from "../textbook/exercise.setup.ts";
 import { closedRealm } from "./closed-realm.ts";
 import { type CompiledHandIn, compileHandIn } from "./compile-hand-in.ts";
 import { exerciseError } from "./exercise-error.ts";
-import { handInBytesMax, handInText } from "./hand-in-text.ts";
+import { handInText, mayBeHandIn } from "./hand-in-text.ts";
 import { loadExercise } from "./load-exercise.ts";
 
 /**
@@ -24,19 +24,22 @@ import { loadExercise } from "./load-exercise.ts";
  * solves something else is a usage error, so that the file never runs outside the loader of hand-ins.
  */
 export const exerciseOf = async (path: string, given?: string): Promise<Exercise | undefined> => {
-  const name = statSync(path).size > handInBytesMax ? undefined : declaredExercise(handInText(path));
-  if (given === undefined) return courseExercise(name);
+  const name = mayBeHandIn(path) ? declaredExercise(handInText(path)) : undefined;
+  if (given === undefined) return findExercise(name);
   const exercise = await loadExercise(given);
   if (exercise.name === name) return exercise;
   throw usage(`${basename(path)} lacks the line \`export const exercise = "${exercise.name}";\` of its starting file.`);
 };
 
 /** The hash of a hand-in's files, together with a teacher's file that defines its exercise. */
-export const hashOfHandIn = async (path: string, { files }: HandInParts, given = ""): Promise<string> => {
-  // `hashOfProgram` can't follow the imports of a file in UTF-16, but released replay strings have its hash of one file.
-  const sources = [...files].map(([name, text]) => ({ name, text: text.replaceAll("\r\n", "\n") }));
-  const own = files.size === 1 ? await hashOfProgram(path, []) : sourceHash(sources);
-  return isModulePath(given) ? sourceHash([{ name: own, text: await hashOfProgram(realpathSync(given), []) }]) : own;
+export const hashOfHandIn = ({ files }: HandInParts, given = ""): string => {
+  // The hand-in's own name is left out, since a teacher's copy of it may have another.
+  const sources = [...files].map(([name, text], at) => ({
+    name: at === 0 ? "" : name,
+    text: text.replaceAll("\r\n", "\n"),
+  }));
+  const own = sourceHash(sources);
+  return isModulePath(given) ? sourceHash([{ name: own, text: hashOfProgram(realpathSync(given), []) }]) : own;
 };
 
 /** Runs the top level once. If it throws, the message says in which of several files. */
@@ -65,7 +68,7 @@ export const loadHandIn = async (
     );
     return {
       scenario: handInScenario(exercise, Object.fromEntries(stacks)),
-      hash: await hashOfHandIn(real, parts, given),
+      hash: hashOfHandIn(parts, given),
       parts,
     };
   } catch (thrown) {

@@ -72,15 +72,12 @@ export const programOf = (bound: AnyBound, channels: ChannelTable = new ChannelT
   return { blueprint, channels, writes: anyModule(blueprint, (module) => "disk" in module) };
 };
 
-/**
- * The shared stack at a port path (with `[]` for family keys), and its modules' group as process `self` sees it. `self`
- * is optional only because released callers omit it. They read `blueprint` and `nodes`, and have no use for `self`.
- */
+/** The shared stack at a port path (with `[]` for family keys), and its modules' group as process `self` sees it. */
 export const sharedAt = (
   { blueprint: top }: Program,
   wanted: string,
   all: readonly NodeId[],
-  self: NodeId = all[0]!,
+  self: NodeId,
 ): (Group & { readonly blueprint: Extract<Blueprint, { readonly kind: "shared" }> }) | undefined => {
   const walk = (blueprint: Blueprint, path: string, group: Group): ReturnType<typeof sharedAt> => {
     if (blueprint.kind === "network") return undefined;

@@ -52,12 +52,12 @@ const keysOf = (storage: KeyValueStorage): readonly string[] =>
     key.startsWith(lessonPrefix),
   );
 
-/** Says to which lessons and questions the stored progress refers. Release 0.4.0 stored no edition. */
+/** Says to which lessons and questions the stored progress refers. The oldest progress has no edition. */
 const editionKey = "quorate.progress.edition";
-const editionOf050 = "2";
+const secondEdition = "2";
 
-/** The lessons of release 0.5.0 that have been split, each with the lesson that has its second part. */
-const splitSince050 = { "leader-election": "fencing", paxos: "multi-paxos", pbft: "blockchain" };
+/** The lessons that are one lesson in the second edition and two today, each with the lesson that has its second part. */
+const splitAfterSecondEdition = { "leader-election": "fencing", paxos: "multi-paxos", pbft: "blockchain" };
 
 /** Divides the progress in a lesson whose second part has become a lesson of its own. */
 const splitLesson = (storage: KeyValueStorage, first: string, second: string): void => {
@@ -77,7 +77,7 @@ const splitLesson = (storage: KeyValueStorage, first: string, second: string): v
   if (isInSecond && storage.getItem(latestKey) === first) storage.setItem(latestKey, second);
 };
 
-/** The steps, by lesson, that ask another question than they did in release 0.4.0. */
+/** The steps, by lesson, that ask another question than in progress without an edition. */
 const newQuestions = { "why-distribute": "2", fallacies: "5", membership: "rumor" };
 
 const forgetOldAnswers = (storage: KeyValueStorage): void => {
@@ -104,12 +104,12 @@ export class ProgressStore {
     this.reload();
     this.#store((storage) => {
       const edition = storage.getItem(editionKey);
-      if (edition !== null && edition !== editionOf050) return;
+      if (edition !== null && edition !== secondEdition) return;
       if (edition === null) {
         splitLesson(storage, "raft-log", "raft-safety");
         forgetOldAnswers(storage);
       }
-      for (const [first, second] of Object.entries(splitSince050)) splitLesson(storage, first, second);
+      for (const [first, second] of Object.entries(splitAfterSecondEdition)) splitLesson(storage, first, second);
       storage.setItem(editionKey, "3");
       this.reload();
     });

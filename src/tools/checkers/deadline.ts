@@ -56,11 +56,6 @@ export class Deadline {
     this.#ticks = 0;
     if (this.#expired()) throw outOfTime;
   }
-
-  /** @deprecated Use `check`. Custom monitors receive this object, so the released name keeps working. */
-  look(): void {
-    this.check();
-  }
 }
 
 /** The `reason` of an `unknown` verdict at the memory limit. */

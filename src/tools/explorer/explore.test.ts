@@ -28,7 +28,6 @@ const prepared = (
   prepare(
     scenario({
       id: "test/one",
-      rows: [],
       title: "one",
       model,
       parameters: {},

@@ -165,7 +165,6 @@ export const explore = (prepared: Prepared, options: ExploreOptions = {}): Explo
     cut: search.cut,
     open: search.open,
     ...(search.cut === null || search.lastLevel === null ? {} : { lastLevel: search.lastLevel }),
-    growing: [],
     verdicts,
     counterexamples,
     bounds,

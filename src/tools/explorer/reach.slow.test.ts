@@ -55,7 +55,6 @@ const goals: readonly Goal[] = [
 /** Two of five servers propose; the first ballot of server 1 is 5.1, that of server 2 is 4.2. */
 const ladder: AnyScenario = scenario({
   id: "test/ladder",
-  rows: [61],
   title: "The ladder of ballots",
   model: { network: "reliable", nodes: "crash-stop", timing: "asynchronous" },
   parameters: {},

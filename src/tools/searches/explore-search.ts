@@ -6,14 +6,10 @@ import {
   type ExploreOptions,
   type ExploreResult,
   explore,
-  explorePacked,
-  type PackedResult,
-  type PackedSystem,
   type ReachResult,
   reach,
 } from "../explorer/index.ts";
 import type { InternalExploreResult } from "../explorer/results/explore-result.ts";
-import { isLimit } from "../explorer/search/search-status.ts";
 import { afterThrowing } from "../reports/after-throwing.ts";
 import { audited } from "../reports/audit/audit.ts";
 import { findChangedMessage } from "../reports/changed-messages.ts";
@@ -24,7 +20,6 @@ import { writeStudentsTrace } from "../reports/explain/students-trace.ts";
 import { bugReportOf } from "../reports/known-bug.ts";
 import { missesBug } from "../reports/outcome.ts";
 import { ownHandlersOf } from "../reports/own-handlers.ts";
-import type { ReferenceModel } from "../reports/reference-models.ts";
 import type { ExploreReport } from "../reports/reports.ts";
 import { type Prepared, UsageError } from "../simulator/index.ts";
 import { withViolation, writeTrace } from "../trace/index.ts";
@@ -117,7 +112,7 @@ const countsOf = ({
   distinct,
   generated,
   standsFor,
-}: ExploreResult | PackedResult): Pick<ExploreReport, "distinct" | "generated" | "orbits"> =>
+}: ExploreResult): Pick<ExploreReport, "distinct" | "generated" | "orbits"> =>
   standsFor === undefined ? { distinct, generated } : { ...standsFor, orbits: { distinct, generated } };
 
 const traceOf = (
@@ -317,53 +312,4 @@ const searchPictures = (
     seconds: clock.seconds,
     trace: task.trace && run !== null ? writeTrace(run.trace) : undefined,
   };
-};
-
-const packedVerdicts = ({ invariants }: PackedSystem, result: PackedResult): readonly Verdict[] => {
-  const states = result.standsFor?.distinct ?? result.distinct;
-  return invariants.map(({ id, text }): Verdict => {
-    const stated = { property: id, kind: "safety", text, exercised: states } as const;
-    const path = result.violations.get(id);
-    if (path !== undefined)
-      return {
-        ...stated,
-        verdict: "violated",
-        strength: { by: "counterexample", events: path.length - 1 },
-        clause: `violated in a state after ${path.length - 1} steps`,
-      };
-    return result.complete
-      ? { ...stated, verdict: "holds", strength: { by: "exhaustive", states } }
-      : { ...stated, verdict: "unknown", strength: { by: "budget", states }, clause: "the search was incomplete" };
-  });
-};
-
-/** Searches every state of a published model that is a plain set of actions. */
-export const searchPacked = (
-  { id, title, parameters, system }: Extract<ReferenceModel, { readonly kind: "packed" }>,
-  task: ExploreTask,
-  pulse: Int32Array,
-): ExploreReport => {
-  const clock = new SearchClock(pulse, task.seconds);
-  const bounds = boundsOf(task, clock, pulse);
-  const symmetry = task.symmetry && system.representatives !== undefined;
-  const result = explorePacked(system, { ...bounds, symmetry });
-  const { depth, complete, cut, bytes, open } = result;
-  const report: ExploreReport = {
-    scenario: id,
-    title,
-    model: null,
-    parameters,
-    ...countsOf(result),
-    depth,
-    complete,
-    cut,
-    open,
-    unfinished: isLimit(cut) ? { limit: cut, narrowings: [] } : undefined,
-    bounds: [],
-    verdicts: packedVerdicts(system, result),
-    violations: [],
-    bytes,
-    seconds: clock.seconds,
-  };
-  return withInterruption(report, clock);
 };

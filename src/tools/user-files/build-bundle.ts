@@ -8,8 +8,6 @@ import { libraryImports, libraryPatterns } from "./library-imports.ts";
 import { moduleLocations } from "./module-locations.ts";
 import { hashOfProgram } from "./program-hash.ts";
 
-export { hashOfProgram };
-
 /** A user's file and its imports as one ES module for a browser. */
 export interface Bundle {
   readonly code: string;

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSyn
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import { hashOfProgram } from "./build-bundle.ts";
+import { hashOfProgram } from "./program-hash.ts";
 
 type Files = { readonly [path: string]: string };
 

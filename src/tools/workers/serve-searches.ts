@@ -2,15 +2,15 @@ import { activity } from "../../model/index.ts";
 import { CliError, failureOf } from "../errors/cli-error.ts";
 import { exitFault, exitUsage } from "../errors/exit-code.ts";
 import type { KnownBug } from "../reports/known-bug.ts";
-import { isReferenceId, type ReferenceModel, referenceOf } from "../reports/reference-models.ts";
-import { searchPacked, searchStates } from "../searches/explore-search.ts";
+import { isReferenceId, referenceOf } from "../reports/reference-models.ts";
+import { searchStates } from "../searches/explore-search.ts";
 import type { Loaded } from "../searches/loaded.ts";
 import { prepareTask } from "../searches/prepare-task.ts";
 import { pulseActivity, pulseBeat, pulseState, stateLoading, stateWorking } from "../searches/pulse.ts";
 import { campaignOf, searchRuns } from "../searches/run-search.ts";
 import type { SearchSite } from "../searches/search-site.ts";
 import type { ExploreTask, ScenarioReference, SearchTask } from "../searches/search-task.ts";
-import type { AnyScenario } from "../simulator/index.ts";
+import type { AnyScenario, Scenario } from "../simulator/index.ts";
 import type { SearchAnswer } from "./search-answer.ts";
 import { searchCell } from "./tasks/cell-search.ts";
 import { keepGlobals } from "./tasks/forbidden-globals.ts";
@@ -42,8 +42,8 @@ const inTheFile = (loaded: Loaded, thrown: unknown): unknown => {
   return new CliError(exitUsage, `the scenario in ${loaded.file} does not run: ${failure.message}`);
 };
 
-const referenceIn = ({ scenario, set }: ExploreTask): ReferenceModel | undefined =>
-  scenario.kind === "id" && isReferenceId(scenario.id) ? referenceOf(scenario.id, set) : undefined;
+const referenceIn = ({ scenario }: ExploreTask): Scenario | undefined =>
+  scenario.kind === "id" && isReferenceId(scenario.id) ? referenceOf(scenario.id) : undefined;
 
 const bugNameOf = (task: SearchTask): string | undefined => {
   if (task.kind === "explore") return task.bug ?? task.mutant;
@@ -82,15 +82,12 @@ const search = async ({ loadScenario, loadBug }: Loader, given: SearchTask, site
   activity.word = pulse.subarray(pulseActivity);
   activity.beat = () => void Atomics.add(pulse, pulseBeat, 1);
   const reference = given.kind === "explore" ? referenceIn(given) : undefined;
-  if (given.kind === "explore" && reference?.kind === "packed") return searchPacked(reference, given, pulse);
   // Reference models are searched without reduction, because their published counts include every state.
   const task = given.kind === "explore" && reference !== undefined ? { ...given, reduction: false } : given;
   if (task.kind === "run" && task.site !== undefined) keepGlobals();
   Atomics.store(pulse, pulseState, stateLoading);
   const loaded: Loaded =
-    reference?.kind === "scenario"
-      ? { scenario: reference.scenario, replayId: reference.scenario.id }
-      : await loadScenario(task.scenario);
+    reference === undefined ? await loadScenario(task.scenario) : { scenario: reference, replayId: reference.id };
   try {
     const enclose = loaded.enclosureOf?.(task);
     const name = bugNameOf(task);

@@ -7,7 +7,6 @@ import { scenario } from "../../../dist/entries/simulate.js";
 export const chatter = (id, pick) =>
   scenario({
     id,
-    rows: [],
     title: id,
     model: { network: "reliable", nodes: "crash-stop", timing: "asynchronous" },
     parameters: {},

@@ -27,7 +27,6 @@ const counting: Module<Counting> = {
 };
 export const counts = scenario({
   id: "my/counting",
-  rows: [],
   title: "Counting",
   model: { network: "reliable", nodes: "crash-stop", timing: "asynchronous" },
   parameters: {},
@@ -68,19 +67,16 @@ interface Explored {
   readonly cut?: string;
   readonly open?: number;
   readonly lastLevel?: { readonly states: number; readonly taken: number };
-  readonly growing?: readonly object[];
   readonly verdicts: readonly { readonly property: string; readonly verdict: string; readonly strength: object }[];
 }
 
 describe("quorate explore", () => {
-  it("prints the published state counts of two-phase commit, with and without symmetry, and explains them", async () => {
-    const { status, stdout, stderr } = await quorateHere([
-      ...["explore", "reference/two-phase-commit", "--set", "managers=5", "--verbose"],
-    ]);
+  it("prints the published state counts of a model, with and without symmetry, and explains them", async () => {
+    const { status, stdout, stderr } = await quorateHere(["explore", "reference/single-copy", "--verbose"]);
     expect([status, stderr]).toEqual([0, ""]);
-    expect(stdout).toContain("8,832 distinct, 58,146 generated, depth 16; complete");
-    expect(stdout).toContain("Visited: 314, one per orbit");
-    expect(stdout).toMatch(/✔ Agreement \(AC1\): holds in all 8,832 states/);
+    expect(stdout).toContain("93 distinct, 121 generated, depth 8; complete");
+    expect(stdout).toContain("Visited: 47, one per orbit");
+    expect(stdout).toMatch(/✔ Linearizability \(LIN\): holds in all 93 states/);
     for (const word of ["Distinct", "Generated", "Depth"]) expect(stdout).toContain(`${word}: `);
     for (const line of stdout.split("\n")) expect(line.length).toBeLessThanOrEqual(80);
   });
@@ -134,7 +130,7 @@ describe("quorate explore", () => {
     const path = save("counting.ts", endless(""));
     const { status, stdout } = await quorateHere(["explore", path, "--memory-mb", "3", "--seconds", "20", "--json"]);
     expect(status).toBe(2);
-    const { complete, growing, verdicts, distinct, depth, cut, open, lastLevel } = JSON.parse(stdout) as Explored;
+    const { complete, verdicts, distinct, depth, cut, open, lastLevel } = JSON.parse(stdout) as Explored;
     expect(complete).toBe(false);
     // The result says how far the search got.
     expect(cut).toBe("memory");
@@ -144,7 +140,6 @@ describe("quorate explore", () => {
     expect(verdicts).toMatchObject([
       { property: "BIT", verdict: "unknown", strength: { by: "budget", states: distinct } },
     ]);
-    expect(growing).toEqual([]);
     const text = (await quorateHere(["explore", path, "--memory-mb", "1"])).stdout;
     // The scenario has messages, but no timers, disks, crashes or parameters.
     expect(text.match(/^ {2}--\S+/gm)).toEqual(["  --carries", "  --memory-mb"]);
@@ -208,12 +203,8 @@ describe("quorate explore", () => {
   });
 
   it.each([
-    [
-      ["explore", "reference/two-phase"],
-      /no reference model "reference\/two-phase"\. Did you mean "reference\/two-phase-commit"\?/,
-    ],
-    [["explore", "reference/two-phase-commit", "--set", "managers=99"], /managers must be from 1 to 14, not 99/],
-    [["explore", "reference/two-phase-commit", "--set", "clients=2"], /no parameter "clients"; it has managers/],
+    [["explore", "reference/paxo"], /no reference model "reference\/paxo"\. Did you mean "reference\/paxos"\?/],
+    [["explore", "reference/paxos", "--set", "managers=2"], /no parameter "managers"/],
     [["explore", "links/perfct"], /Did you mean "links\/perfect"\?/],
     [["explore", "links/perfect", "--carries", "doves"], /multiset, set, ordered/],
     [["explore", "links/perfect", "--memory-mb", "0"], /whole number from 1/],

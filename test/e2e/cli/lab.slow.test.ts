@@ -63,7 +63,7 @@ describe("quorate lab", () => {
     const { scenarios: listed } = await json<{ scenarios: Listed[] }>("lab");
     expect(listed.map(({ id }) => id)).toEqual((scenarios as unknown as readonly Scenario[]).map(({ id }) => id));
     for (const scenario of listed) {
-      const always = ["id", "rows", "title", "model", "properties", "parameters"];
+      const always = ["id", "title", "model", "properties", "parameters"];
       const keys = Object.keys(scenario).filter((key) => !["alsoModels", "notClaimed"].includes(key));
       expect(keys).toEqual(always);
       expect(scenario.properties.length).toBeGreaterThan(0);
@@ -75,7 +75,6 @@ describe("quorate lab", () => {
         expect([name, isOf(type, range, value), text.length > 0]).toEqual([name, true, true]);
     }
     expect(listed.find(({ id }) => id === "links/perfect")).toMatchObject({
-      rows: [7],
       title: "Perfect links: exactly one delivery over a lossy network",
       model: { network: "fair-loss", nodes: "crash-stop", timing: "asynchronous" },
       properties: [{ id: "PL1", kind: "liveness", text: expect.any(String) }, { id: "PL2" }, { id: "PL3" }],

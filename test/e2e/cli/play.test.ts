@@ -35,7 +35,7 @@ describe("quorate play", () => {
     const golden = new URL("../../../src/course/service-scenarios/raft/scripted/golden/", import.meta.url);
     const text = readFileSync(new URL("campaign.golden.txt", golden), "utf8");
     const json = JSON.parse((await quorateHere(["play", name, "--json"])).stdout);
-    expect(json).toEqual({ name, title, like, text, isAsSaid: true, broken: [] });
+    expect(json).toEqual({ name, title, like, text, passed: true, broken: [] });
     const end = "All expectations of the script and Raft's safety properties hold.";
     const wordsOf = (all: string) => all.trim().split(/\s+/);
     expect(wordsOf((await quorateHere(["play", name])).stdout)).toEqual(

@@ -33,7 +33,6 @@ const ping: Module<Ping> = {
 };
 export const pingScenario: AnyScenario = scenario({
   id: "my/ping",
-  rows: [],
   title: "A ping",
   model: { network: "reliable", nodes: "crash-stop", timing: "asynchronous" },
   parameters: { n: integer("processes", 2, 2, 3) },

@@ -65,8 +65,7 @@ const play = (text: string | undefined, { diagram, trace: file, json }: PlayFlag
   const { name, title, like } = situation;
   const performance = perform(situation, codeVersion());
   const { text: transcript, trace, passed } = performance;
-  if (json === true)
-    printJson({ name, title, like, text: transcript, isAsSaid: passed, broken: brokenIn(performance) });
+  if (json === true) printJson({ name, title, like, text: transcript, passed, broken: brokenIn(performance) });
   else {
     const head = `${paint(family + name, "bold")}\n${wrapText(title, width)}\n${paint(wrapText(like, width), "dim")}`;
     const body = diagram === true ? drawDiagram(trace, drawingOf()) : transcript;

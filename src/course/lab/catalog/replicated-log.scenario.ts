@@ -36,7 +36,6 @@ export const commandLogs: { readonly [protocol: string]: (n: number, f: number) 
 
 export const replicatedLogScenario: AnyScenario = scenario({
   id: "consensus/log",
-  rows: [62, 64, 66, 68, 73],
   title: "One replicated log, six interchangeable protocols",
   labels: { ...raftLabels, ...logLabels },
   about:

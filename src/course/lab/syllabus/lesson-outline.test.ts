@@ -7,7 +7,7 @@ it("the lessons are numbered by their position", () => {
   expect(lessons.map(({ number }) => number)).toEqual(lessons.map((_, at) => at + 1));
 });
 
-it("a number in a link names the lesson that had it in 0.3.0", () => {
+it("a number in a link names the same lesson, whatever its number is today", () => {
   expect(["1", "16", "17", "22", "24", "25", "0", "rpc"].map(lessonIdOf).join(" ")).toBe(
     "no-reply flp paxos linearizability membership 25 0 rpc",
   );

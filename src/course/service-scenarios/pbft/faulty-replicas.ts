@@ -5,7 +5,6 @@ import type { NodeId, Signed } from "../../../model/index.ts";
 import { becomeStable } from "../../../service/consensus/pbft/checkpoints.ts";
 import { isReplicaMessage, type ReplicaMessage } from "../../../service/consensus/pbft/messages.ts";
 import { advance, fitsNewView } from "../../../service/consensus/pbft/normal-case.ts";
-import type { PbftBug } from "../../../service/consensus/pbft/options.ts";
 import { type PbftReplica, replicaModule } from "../../../service/consensus/pbft/replica.ts";
 import {
   forgetOrder,
@@ -16,6 +15,14 @@ import {
   type Vote,
 } from "../../../service/consensus/pbft/state.ts";
 import { countViewChange, isAuthentic, isStale } from "../../../service/consensus/pbft/view-change.ts";
+
+export type PbftBug =
+  | "quorum-2f"
+  | "view-change-without-certificates"
+  | "new-view-forgets"
+  | "counts-any-vote"
+  | "second-pre-prepare"
+  | "checkpoint-without-quorum";
 
 type Fault = (settings: Settings) => PbftReplica<unknown, unknown>;
 

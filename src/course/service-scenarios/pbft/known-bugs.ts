@@ -1,6 +1,6 @@
-import type { PbftBug } from "../../../service/consensus/pbft/options.ts";
 import type { Mutant } from "../../../tools/simulator/index.ts";
 import type { BugNames } from "../../textbook/bug-names.setup.ts";
+import type { PbftBug } from "./faulty-replicas.ts";
 
 const known = (bug: PbftBug | "believes-first-reply", change: string, violates: readonly string[]): Mutant => ({
   id: `pbft/${bug}`,

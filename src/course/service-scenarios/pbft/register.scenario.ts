@@ -1,7 +1,9 @@
 import { among, hashPlain53, type NodeId, network, stack, toHex53 } from "../../../model/index.ts";
+import { clientModule, clientSettingsOf } from "../../../service/consensus/pbft/client.ts";
 import { clientLinks } from "../../../service/consensus/pbft/client-links.ts";
 import type { ClientMessage, ReplicaMessage } from "../../../service/consensus/pbft/messages.ts";
-import type { PbftBug, PbftOptions } from "../../../service/consensus/pbft/options.ts";
+import type { PbftOptions } from "../../../service/consensus/pbft/options.ts";
+import { type PbftReplica, replicaModule, settingsOf } from "../../../service/consensus/pbft/replica.ts";
 import type { Application } from "../../../service/consensus/pbft/state.ts";
 import { linearizable, properties, specifications } from "../../../tools/checkers/index.ts";
 import type { RegisterInput } from "../../../tools/checkers/specifications/register.ts";
@@ -15,7 +17,7 @@ import {
   scenario,
 } from "../../../tools/simulator/index.ts";
 import { withoutCommits } from "../../textbook/byzantine/pbft/without-commits.ts";
-import { pbftClient, pbftReplica } from "./bug-option.ts";
+import { faultyReplicas, type PbftBug } from "./faulty-replicas.ts";
 import { groupOf, pbftInvariants, sameStateAtSequence, termination } from "./invariants/index.ts";
 import { pbftLabels } from "./labels.ts";
 import { inventedCertificates, type Lie, lyingLinks, twoBatches, wrongResults } from "./lying-links.ts";
@@ -97,13 +99,11 @@ const processesOf = (
 ): readonly Process[] => {
   const replicas = Array.from({ length: n }, (_, node) => node);
   const isClientBug = bug === "believes-first-reply";
-  const replica = pbftReplica({
-    ...options,
-    application: registerFor(clients),
-    replicas,
-    bug: isClientBug ? undefined : bug,
-  });
-  const client = pbftClient<Operation, Result>({ replicas, retryMs: 60, bug: isClientBug ? bug : undefined });
+  const moduleOf = bug === undefined || isClientBug ? replicaModule : faultyReplicas[bug];
+  const settings = settingsOf({ ...options, application: registerFor(clients), replicas });
+  const replica = moduleOf(settings) as PbftReplica<Operation, Result>;
+  const clientSettings = clientSettingsOf({ replicas, retryMs: 60 });
+  const client = clientModule<Operation, Result>({ ...clientSettings, ...(isClientBug && { replyQuorum: 1 }) }, null);
   const service = network<ClientMessage<Operation, Result>>("clients");
   const links = among(replicas, network<ReplicaMessage<Operation>>("replicas"));
   const peers = skipsCommits ? stack(withoutCommits<Operation>(), { links }) : links;
@@ -127,7 +127,6 @@ const processesOf = (
 /** Practical Byzantine fault tolerance, with replicas that lie. */
 export const pbftScenario: AnyScenario = scenario({
   id: "byzantine/pbft",
-  rows: [72],
   title: "PBFT: a replicated service whose replicas may lie",
   about:
     "Three phases instead of Raft's one, and 3f + 1 replicas instead of 2f + 1: a faulty primary may show different requests to different backups. A backup that waits for too long asks for the next view, and the new primary has to prove what the old one may have committed.",

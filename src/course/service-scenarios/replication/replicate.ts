@@ -64,7 +64,6 @@ export interface ServiceScenario<Command, Query, Answer = unknown, Result = unkn
   readonly about?: string;
   /** Short labels for your commands, queries and answers in diagrams. */
   readonly labels?: Labels;
-  readonly rows?: readonly number[];
   /** Generates the clients' calls. */
   readonly calls: CallMaker<Command, Query>;
   /** Default numbers of replicas (3), clients (2) and calls of each client (3). */
@@ -315,7 +314,6 @@ export const replicate = <State, Command, Answer, Query = never, Result = never>
       const labels = { ...serviceLabels, ...about.labels };
       return scenario({
         id: about.id,
-        rows: about.rows ?? [52],
         title: about.title,
         ...(about.about === undefined ? {} : { about: about.about }),
         labels,
@@ -347,7 +345,6 @@ const scenarioOptions: KnownOptions<ServiceScenario<unknown, unknown>> = {
   title: true,
   about: true,
   labels: true,
-  rows: true,
   calls: true,
   replicas: true,
   clients: true,

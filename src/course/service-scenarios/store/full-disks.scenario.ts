@@ -97,7 +97,6 @@ const processesOf = (
 
 export const fullDisksScenario: AnyScenario = scenario({
   id: "service/full-disks",
-  rows: [52, 65],
   title: "Disks that stay full: writes are refused, reads go on",
   about:
     "Any of the disks fill, some for good, and some before their replica has a reserve. A write without space would hold back every later answer. So replicas ask before they write: the leader refuses puts once no majority has space, a follower falls behind, and a checkpoint waits for room.",

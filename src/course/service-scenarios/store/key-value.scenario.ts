@@ -53,7 +53,6 @@ const replicated = replicate(keyValueMachine({ partEntriesMax: 1 }), {
   client: { retryMs: { from: 40, to: 60 } },
 }).scenario({
   id: "service/key-value",
-  rows: [51, 52],
   title: "A replicated key-value store: sessions expire, clients give up",
   labels: storeLabels,
   about:

@@ -29,7 +29,6 @@ const withFalseEchoes = ({ processes: all, vocabulary = [] }: Setup): Pick<Setup
 
 export const consistentBroadcastScenario: AnyScenario = scenario({
   id: "byzantine/consistent-broadcast",
-  rows: [43],
   title: "Byzantine consistent broadcast: the same message, or none",
   about:
     "Each process echoes the first message of the sender, and delivers after more than (n + f) / 2 equal echoes. A lying sender cannot make two processes deliver different messages, but it can leave some without any. Signed echoes go to the sender only: 3n messages instead of n² + n.",

@@ -40,7 +40,6 @@ const someDelivered = (look: Parameters<Goal["reached"]>[0], n: number): boolean
 
 export const doubleEchoScenario: AnyScenario = scenario({
   id: "byzantine/reliable-broadcast",
-  rows: [44, 70],
   title: "Byzantine reliable broadcast: agree although the sender lies",
   about:
     "Every correct process delivers the same message, even if the sender sends different ones. The echo round keeps two messages from being delivered; the ready round makes sure that if one correct process delivers, all do. Both need n > 3f.",

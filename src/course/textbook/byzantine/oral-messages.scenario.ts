@@ -10,7 +10,6 @@ import { generalsProperties } from "./properties.ts";
 
 export const oralMessagesScenario: AnyScenario = scenario({
   id: "byzantine/oral-messages",
-  rows: [69, 70],
   title: "Byzantine generals: four can outvote one traitor, three cannot",
   about:
     "With three generals, a lieutenant receives “attack” from the commander and “he told me to retreat” from the other lieutenant. It cannot know which of them lies. With four generals the majority decides.",

@@ -64,7 +64,6 @@ export const signedEchoSetup = (n: number, f: number, rules: Partial<SignedEchoR
 
 export const signedEchoScenario: AnyScenario = scenario({
   id: "byzantine/signed-broadcast",
-  rows: [43, 71],
   title: "Byzantine broadcast with signatures: without timing, they save a round but no process",
   about:
     "The sender collects signed echoes, and shows them to all. Each process signs one message only, so no two messages get enough echoes. This needs n > 3f, like broadcast without signatures.",

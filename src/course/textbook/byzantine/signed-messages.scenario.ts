@@ -14,7 +14,6 @@ const orderAlong = (value: string, way: readonly NodeId[]): SignedOrder<string> 
 
 export const signedMessagesScenario: AnyScenario = scenario({
   id: "byzantine/signed-messages",
-  rows: [70, 71],
   title: "Byzantine generals with signatures: three tolerate one traitor",
   about:
     "A traitor cannot deny or change a signed order. Three generals then tolerate one traitor, if messages arrive in time and orders are relayed in one round more than there are traitors.",

@@ -28,7 +28,6 @@ import { clocksMutants, clocksScenarios } from "./scenarios.ts";
 const exactly = (delayMs: number, setup: Omit<Setup, "properties" | "dials">, seed = 1): Trace => {
   const exact = scenario({
     id: "test/exact",
-    rows: [],
     title: "exact delays",
     model: { network: "reliable", nodes: "crash-stop", timing: "synchronous" },
     parameters: {},

@@ -11,7 +11,6 @@ const timeoutMsDefault = 60;
 
 export const paxosCommitScenario: AnyScenario = scenario({
   id: "commit/paxos",
-  rows: [78],
   title: "Paxos Commit: the votes outlive the coordinator",
   about:
     "Participants send their votes to a majority of acceptors. If the leader fails, another one reads the votes from a majority, and proposes no for each that is missing. If that vote was only late, Paxos chooses one of the two. Unlike three-phase commit, it stays safe in a partition.",

@@ -11,7 +11,6 @@ const roundMsUsual = 25;
 
 export const threePhaseCommitScenario: AnyScenario = scenario({
   id: "commit/three-phase",
-  rows: [77],
   title: "Three-phase commit: survives crashes, but not a partition",
   about:
     "No process commits while a live one is still uncertain. So if the coordinator crashes, the survivors can decide: they commit if one of them received the precommit, and abort otherwise. In a partition both sides apply this rule, and one commits while the other aborts.",

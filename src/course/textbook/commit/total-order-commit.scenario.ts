@@ -18,7 +18,6 @@ const reliable = <M>(): Bound<Broadcast<M>> =>
 
 export const totalOrderCommitScenario: AnyScenario = scenario({
   id: "commit/total-order",
-  rows: [78],
   title: "Fault-tolerant commit: no coordinator that can block it",
   about:
     "Votes travel by total-order broadcast. A process that suspects a participant votes no on its behalf. If the participant's yes was only late, the first of the two votes in the total order counts, at every process. Without the order (ordered=false) processes count differently.",

@@ -78,7 +78,6 @@ const about =
 const scenarioOf = (id: string, title: string, cooperative: boolean): AnyScenario =>
   scenario({
     id,
-    rows: [76],
     title,
     about,
     model: { network: "fair-loss", nodes: "crash-recovery", timing: "asynchronous" },

@@ -57,7 +57,6 @@ const reusedNumber = {
 
 export const multiValueScenario: AnyScenario = scenario({
   id: "convergence/multi-value-register",
-  rows: [83],
   title: "Multi-value register: keep all concurrent writes",
   about:
     "Each value has a version vector. A merge drops a value only if another vector dominates it, so concurrent writes stay as siblings. The next write replaces the siblings that it has seen.",
@@ -85,7 +84,6 @@ const mapReplicas = (parameters: ParameterValues<typeof size>, options: MapOptio
 
 export const mapScenario: AnyScenario = scenario({
   id: "convergence/map",
-  rows: [83],
   title: "CRDT map: remove keys without tombstones",
   about:
     "A state lists its current writes and the updates that it has seen. If it has seen a write and no longer lists it, the write was removed. A write wins over a concurrent remove, and concurrent writes are all kept.",
@@ -99,7 +97,6 @@ export const mapScenario: AnyScenario = scenario({
 
 export const deltaScenario: AnyScenario = scenario({
   id: "convergence/deltas",
-  rows: [83],
   title: "Delta CRDTs: send the change instead of the whole state",
   about:
     "Each update of a map yields a small state, its delta. A replica sends the join of the deltas that a peer has not acknowledged, and the whole state only if the peer is far behind. Messages may still be lost, duplicated and reordered.",
@@ -118,7 +115,6 @@ export const deltaScenario: AnyScenario = scenario({
 
 export const operationMapScenario: AnyScenario = scenario({
   id: "convergence/map-by-operations",
-  rows: [83, 84],
   title: "Operation-based CRDT map: the last writer of each key wins",
   about:
     "Each write is broadcast with a timestamp, and each replica keeps the latest write of a key. The order of delivery does not matter, but every operation must arrive.",
@@ -138,7 +134,6 @@ export const operationMapScenario: AnyScenario = scenario({
 
 export const sequenceScenario: AnyScenario = scenario({
   id: "convergence/sequence",
-  rows: [83],
   title: "Sequence CRDT (RGA): edit one text at the same time",
   about:
     "An index means something else after a concurrent edit, so an insert names its left neighbour by id. Timestamps order concurrent inserts at the same place. A removed element stays as a tombstone.",

@@ -39,7 +39,6 @@ export const broadcastOf = <M>(strength: Strength): Bound<Broadcast<M>> => {
 
 export const operationBasedScenario: AnyScenario = scenario({
   id: "convergence/operations",
-  rows: [53, 82, 83],
   title: "Operation-based CRDTs: which broadcast they need",
   about:
     "Replicas exchange operations instead of states. Reliable broadcast is enough if all operations commute, as those of a counter do. The remove of a set must come after the addition that it removes, so it needs causal broadcast.",

@@ -14,7 +14,6 @@ import { everybodyUpdates, model, size } from "./state-based.scenario.ts";
 
 export const readRepairScenario: AnyScenario = scenario({
   id: "convergence/read-repair",
-  rows: [46],
   title: "Read repair: a reader updates the stale replicas",
   about:
     "A write waits for W of n replicas, and a read for R. If R + W > n, a client reads its own writes. The reader then sends the latest value to the replicas that missed it. Values that are never read need anti-entropy.",
@@ -72,7 +71,6 @@ export const readRepairScenario: AnyScenario = scenario({
 
 export const merkleScenario: AnyScenario = scenario({
   id: "convergence/merkle-anti-entropy",
-  rows: [46, 84],
   title: "Anti-entropy with Merkle trees: find the keys that differ",
   about:
     "Replicas compare trees of hashes from the root down, and exchange only the leaves that differ. A deleted key stays as a tombstone. If tombstones expire, a replica that lagged for longer brings the key back.",

@@ -89,7 +89,6 @@ export const model = { network: "fair-loss", nodes: "crash-stop", timing: "async
 
 export const counterScenario: AnyScenario = scenario({
   id: "convergence/counter",
-  rows: [82, 83],
   title: "CRDT counter: replicas count alone and still agree",
   about:
     "Each replica keeps one count of increments and one of decrements, and merges by taking the maximum for each replica. With one signed count the maximum would lose decrements.",
@@ -124,7 +123,6 @@ export const counterScenario: AnyScenario = scenario({
 
 export const lastWriterWinsScenario: AnyScenario = scenario({
   id: "convergence/last-writer-wins",
-  rows: [82, 83],
   title: "Last writer wins: replicas converge, but a write is lost",
   about:
     "Every replica accepts writes at once. All of them keep the write with the highest logical timestamp, with ties broken by process id. They converge, and one of two concurrent writes is silently lost.",
@@ -154,7 +152,6 @@ export const lastWriterWinsScenario: AnyScenario = scenario({
 
 export const observedRemoveScenario: AnyScenario = scenario({
   id: "convergence/observed-remove-set",
-  rows: [82, 83, 84],
   title: "CRDT set: why deleted elements need tombstones",
   about:
     "A remove leaves a tombstone for each addition that it has seen, so that a replica that was offline does not bring the element back. A tombstone may be dropped once every replica has seen the remove, but not earlier.",

@@ -12,7 +12,6 @@ const stepMsUsual = 40;
 
 export const eventuallyPerfectDetectorScenario: AnyScenario = scenario({
   id: "detectors/eventually-perfect",
-  rows: [27],
   title: "Eventually perfect failure detector: learn the right timeout",
   about:
     "Every false suspicion increases the timeout. If a bound exists, the timeout eventually exceeds it, even when the bound is unknown or holds only from some time on. Without a bound, suspicions never stop.",

@@ -11,7 +11,6 @@ const timeoutMsUsual = 25;
 
 export const perfectDetectorScenario: AnyScenario = scenario({
   id: "detectors/perfect",
-  rows: [26],
   title: "Perfect failure detector: timeouts work if delays are bounded",
   about:
     "A process that does not answer within a round trip is reported as crashed. This is only correct if message delays have a known bound that always holds. One late message or one paused process, and a live process is suspected forever.",

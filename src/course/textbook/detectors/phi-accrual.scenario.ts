@@ -43,7 +43,6 @@ const twoCallers: Module<{
 
 export const phiAccrualScenario: AnyScenario = scenario({
   id: "detectors/phi-accrual",
-  rows: [28],
   title: "φ-accrual: a level of suspicion, and a threshold per caller",
   about:
     "The detector learns how regularly heartbeats arrive. φ = 3 means that one heartbeat in 1,000 would be this late. An eager caller acts early and errs often; a cautious one waits. A burst of delays deceives both, because the estimate knows only the past.",

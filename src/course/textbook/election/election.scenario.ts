@@ -31,7 +31,6 @@ const ringOf = (n: number, order: string): readonly NodeId[] => {
 
 export const bullyScenario: AnyScenario = scenario({
   id: "election/bully",
-  rows: [31],
   title: "Bully election: the highest live id wins",
   about:
     "A process that suspects the coordinator asks all higher processes. If none replies in time, it announces itself. The algorithm takes silence for a crash, so one late or lost message can produce two coordinators.",
@@ -78,7 +77,6 @@ export const bullyScenario: AnyScenario = scenario({
 
 export const changRobertsScenario: AnyScenario = scenario({
   id: "election/chang-roberts",
-  rows: [31],
   title: "Chang–Roberts: an election on a ring",
   about:
     "Ids travel round a ring, and each process discards those below its own. Only the highest id returns to its sender, however many processes start. The algorithm needs no timeout, but a crash breaks the ring.",

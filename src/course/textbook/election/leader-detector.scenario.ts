@@ -8,7 +8,6 @@ import { eventualAccuracy, eventualAgreement } from "./properties.ts";
 
 export const leaderDetectorScenario: AnyScenario = scenario({
   id: "detectors/eventual-leader",
-  rows: [30],
   title: "Eventual leader election (Ω): all processes trust one leader",
   about:
     "Each process trusts the highest rank that it does not suspect. Leaders change while suspicions come and go, and stay once timeouts exceed the bound. Without a bound leaders alternate forever, and every protocol that needs a stable leader gets stuck.",

@@ -11,7 +11,6 @@ const timeoutMsUsual = 25;
 
 export const leaderElectionScenario: AnyScenario = scenario({
   id: "detectors/leader-election",
-  rows: [30],
   title: "Leader election with a perfect failure detector",
   about:
     "The process with the highest rank that has not crashed is the leader. As the detector makes no mistakes, there is one leader at a time.",

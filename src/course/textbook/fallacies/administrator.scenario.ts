@@ -64,7 +64,6 @@ const noLostUpdate = property<{ ports: readonly number[] }>({
 
 export const administratorScenario: AnyScenario = scenario({
   id: "fallacies/administrator",
-  rows: [4],
   title: "Fallacy 6: there is one administrator",
   about:
     "Two administrators each read a firewall's configuration, add a port, and write it back. The firewall rejects a write that is based on an old version. Without that check, one change silently undoes the other.",

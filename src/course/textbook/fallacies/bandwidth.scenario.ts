@@ -45,7 +45,6 @@ const liveStream = ({
 
 export const infiniteBandwidthScenario: AnyScenario = scenario({
   id: "fallacies/bandwidth",
-  rows: [4],
   title: "Fallacy 3: bandwidth is infinite",
   about:
     "A camera takes a frame every 20 ms, but its link needs about 90 ms for one. So it skips frames, and the picture stays current. If it sends every frame, they queue up, and each arrives later than the one before.",

@@ -35,7 +35,6 @@ const numberLink = (
 
 export const homogeneousScenario: AnyScenario = scenario({
   id: "fallacies/homogeneous",
-  rows: [4],
   title: "Fallacy 8: the network is homogeneous",
   about:
     "A little-endian laptop sends a number to a big-endian server. Both use network byte order on the wire. If each uses the order of its own memory, equal computers still understand each other, but this server reads 1 as 256.",

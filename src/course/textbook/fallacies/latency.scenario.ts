@@ -60,7 +60,6 @@ const responseTime = property<{ startMs: number }>({
 
 export const latencyScenario: AnyScenario = scenario({
   id: "fallacies/latency",
-  rows: [4],
   title: "Fallacy 2: latency is zero",
   about:
     "A web server in Frankfurt loads three rows with one query. A loop with one query per row passes every test beside the database (region=Frankfurt). With the database in Sydney, each row costs a round trip of over 165 ms.",

@@ -6,7 +6,6 @@ import { noDuplication, reliableDelivery } from "../links/properties.ts";
 
 export const reliableScenario: AnyScenario = scenario({
   id: "fallacies/reliable",
-  rows: [4, 5],
   title: "Fallacy 1: the network is reliable",
   about:
     "A shop sends an order to its warehouse over a fair-loss link, and retransmits it until it is acknowledged. If the shop sends it only once, the order can vanish without any error.",

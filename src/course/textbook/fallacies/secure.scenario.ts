@@ -6,7 +6,6 @@ import { noCreation, noDuplication } from "../links/properties.ts";
 
 export const secureScenario: AnyScenario = scenario({
   id: "fallacies/secure",
-  rows: [4],
   title: "Fallacy 4: the network is secure",
   about:
     "A customer sends payments to a bank, and the network forges and replays messages. The bank checks who made each message. If it trusts the sender's address instead, it accepts a payment that no customer sent.",

@@ -66,7 +66,6 @@ const nextRequest = (server: NodeId | null): [NodeId, Message] =>
 
 export const topologyScenario: AnyScenario = scenario({
   id: "fallacies/topology",
-  rows: [4],
   title: "Fallacy 5: topology doesn't change",
   about:
     "A service moves to a new host between two requests. After a timeout, the client looks the address up again. If it keeps its cached address, every retry goes to a host that is gone.",

@@ -57,7 +57,6 @@ const withinBudget = (budgetBytes: number): AnyProperty =>
 
 export const transportCostScenario: AnyScenario = scenario({
   id: "fallacies/transport-cost",
-  rows: [4],
   title: "Fallacy 7: transport cost is zero",
   about:
     "A client polls a file of 1,000 bytes over a metered link. It names the version that it has, so an unchanged file costs a few bytes. If it downloads the file every time, every answer is still correct, but the bill grows with each poll.",

@@ -59,7 +59,6 @@ const generals = (
 export const twoGeneralsOf = (id: string, protocol: AnyFiniteProtocol): AnyScenario =>
   scenario({
     id,
-    rows: [17],
     title: `Two generals: ${protocol.name}`,
     model: { network: "reliable", nodes: "crash-stop", timing: "synchronous" },
     parameters: {
@@ -105,7 +104,6 @@ export const generalsProtocols: readonly [string, ...string[]] = [
 
 export const twoGeneralsScenario: AnyScenario = scenario({
   id: "generals/two",
-  rows: [17],
   title: "Two generals: no protocol can agree over a lossy link",
   about:
     "Two armies must attack together, but their messengers may be caught. In any run of a finite protocol, the sender of the last messenger cannot know whether it arrived. So the protocol must work without that messenger, then without the one before, and so on until no messenger is left.",

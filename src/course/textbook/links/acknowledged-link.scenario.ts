@@ -7,7 +7,6 @@ import { noCreation, noDuplication, quiescence, reliableDelivery } from "./prope
 
 export const acknowledgedLinkScenario: AnyScenario = scenario({
   id: "links/acknowledged",
-  rows: [7],
   title: "Acknowledgements: perfect links that stop retransmitting",
   about:
     "The link keeps the three properties of a perfect link. The sender stops retransmitting once the message is acknowledged, so traffic ends.",

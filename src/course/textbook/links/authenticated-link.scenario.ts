@@ -8,7 +8,6 @@ import { stubbornLink } from "./stubborn-link.ts";
 
 export const authenticatedLinkScenario: AnyScenario = scenario({
   id: "links/authenticated",
-  rows: [10],
   title: "Authenticated links: stop forged and replayed messages",
   about:
     "The network forges messages in the name of any process and replays old ones. A message authentication code stops forgeries, and a sequence number inside it stops replays. Retries are still needed, since the network can drop messages.",

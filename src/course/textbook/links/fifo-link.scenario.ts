@@ -32,7 +32,6 @@ const processesOf = (n: number, links: Bound<Links<string>>): Setup["processes"]
 
 export const fifoLinkScenario: AnyScenario = scenario({
   id: "links/fifo",
-  rows: [8],
   title: "FIFO links: sequence numbers restore the sending order",
   about:
     "The network reorders messages; the receiver holds back those that arrive too early. If processes recover (`--nodes crash-recovery`), the counters of sender and receiver no longer agree: messages wait forever or arrive in the wrong order.",
@@ -74,7 +73,6 @@ export const fifoLinkScenario: AnyScenario = scenario({
 
 export const durableFifoLinkScenario: AnyScenario = scenario({
   id: "links/durable-fifo",
-  rows: [8, 9],
   title: "FIFO links after a restart: keep the counters on disk",
   about:
     "Sender and receiver log their messages, so their counters survive a crash. After a restart the sender retransmits what it had logged.",

@@ -13,7 +13,6 @@ const words = ["hello", "how", "are", "you", "?"];
 /** One process sends five words to another. The scenario has no checks, because the tests read the traces. */
 const fiveWords: AnyScenario = scenario({
   id: "test/five-words",
-  rows: [8],
   title: "five words",
   model: { network: "reliable", nodes: "crash-stop", timing: "asynchronous" },
   parameters: {},

@@ -8,7 +8,6 @@ import { stubbornLink } from "./stubborn-link.ts";
 
 export const loggedLinkScenario: AnyScenario = scenario({
   id: "links/logged",
-  rows: [9],
   title: "Logged links: what a process delivered survives its crash",
   about:
     "If processes recover, a message counts as delivered once it is in the log. Set writeBehindMs to deliver first and log later: after a crash in between, the process has forgotten a message that its user already acted on.",

@@ -8,7 +8,6 @@ import { noCreation, reliableDelivery } from "./properties.ts";
 
 export const packetsScenario: AnyScenario = scenario({
   id: "links/packets",
-  rows: [3],
   title: "Packets and throughput: one message between two regions",
   about:
     "The sender splits a message into packets, and the receiver joins them. If one packet is lost, the whole message is. The sender waits for acknowledgements after a window of packets, so distance limits throughput: quorate measure throughput shows by how much.",

@@ -28,7 +28,6 @@ export const everybodySends =
 
 export const perfectLinkScenario: AnyScenario = scenario({
   id: "links/perfect",
-  rows: [7],
   title: "Perfect links: exactly one delivery over a lossy network",
   about:
     "Retransmission makes delivery reliable. The receiver remembers what it delivered, so it can drop duplicates. Together they turn a fair-loss link into a perfect one.",

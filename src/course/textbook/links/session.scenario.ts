@@ -29,7 +29,6 @@ const eachSendsToOthers =
 
 export const sessionScenario: AnyScenario = scenario({
   id: "links/session",
-  rows: [11],
   title: "Session links: what TCP guarantees when a connection breaks",
   about:
     "A connection is reliable and ordered until it breaks. Then the last messages may or may not have arrived. A layer above keeps unacknowledged messages and sends them again in the next session. A layer that ignores the break loses messages silently.",

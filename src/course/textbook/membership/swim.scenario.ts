@@ -19,7 +19,6 @@ const period = integer("time between two probes; the default follows the delays"
 
 export const swimScenario: AnyScenario = scenario({
   id: "membership/swim",
-  rows: [29],
   title: "SWIM: probe one member per period, suspect, and refute",
   about:
     "Every 100 ms a process pings one member, and asks others to try if there is no reply. A suspicion travels on the pings and their replies. A live member refutes it with a higher incarnation number; otherwise it is declared dead. `quorate swim` runs the same code on real processes.",
@@ -81,7 +80,6 @@ export const swimScenario: AnyScenario = scenario({
 
 export const gossipMembershipScenario: AnyScenario = scenario({
   id: "membership/gossip",
-  rows: [86],
   title: "Gossip membership: processes join, leave and die",
   about:
     "Processes start one after another, and each knows only the one before it. The last ones leave again; others crash and restart with an empty list. SWIM spreads each change. The lists converge, but processes may see the changes in different orders.",

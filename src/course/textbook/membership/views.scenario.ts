@@ -23,7 +23,6 @@ const falseExclusion = {
 
 export const groupMembershipScenario: AnyScenario = scenario({
   id: "membership/group",
-  rows: [86],
   title: "Group membership: all processes see the same sequence of views",
   about:
     "Failure detectors report crashes at different times and in different orders. So a process only proposes the next view, and Paxos decides it. If the detector errs, the processes still agree, but they exclude a live member.",
@@ -50,7 +49,6 @@ export const groupMembershipScenario: AnyScenario = scenario({
 
 export const viewSynchronyScenario: AnyScenario = scenario({
   id: "membership/view-synchrony",
-  rows: [86],
   title: "View synchrony: a message is delivered in the view of its sender",
   about:
     "Before a new view, the survivors stop sending and flush: they exchange what they have delivered. So they enter the view with the same messages, and none of them delivers a message from a process that it has already removed.",

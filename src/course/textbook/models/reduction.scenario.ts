@@ -9,7 +9,6 @@ import { consensusFromTotalOrder, type ReductionOptions } from "./consensus-from
 
 export const reductionScenario: AnyScenario = scenario({
   id: "models/reduction",
-  rows: [87],
   title: "Minimum models: total order needs all that consensus needs",
   about:
     "Two processes broadcast a proposal, and every process decides the first one delivered. With total order this solves consensus. So total-order broadcast needs a majority too, and with --timing asynchronous an adversary keeps it from ever delivering. Reliable broadcast needs neither, and does not solve consensus.",

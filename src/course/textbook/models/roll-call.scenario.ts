@@ -22,7 +22,6 @@ const twoRollCalls = (n: number, f: number, options: RollCallOptions): Omit<Setu
 
 export const assumptionsScenario: AnyScenario = scenario({
   id: "models/assumptions",
-  rows: [1, 18],
   title: "System models: one protocol, three assumptions",
   about:
     "p0 pings the others, waits for one round trip, and lists those that replied. This is correct if no message is lost, crashes are final, and delays are bounded. Weaken --network, --nodes or --timing, and the same code gives a wrong answer (safety) or none (liveness).",
@@ -48,7 +47,6 @@ export const assumptionsScenario: AnyScenario = scenario({
 
 export const partialFailureScenario: AnyScenario = scenario({
   id: "models/partial-failure",
-  rows: [2],
   title: "Partial failure: go on without the slow and the crashed",
   about:
     "p0 pings the others, and can't tell a slow process from a crashed one. So it goes on as soon as a majority is present. Which majority that is differs from run to run, but the same --seed always gives the same run.",

@@ -16,7 +16,6 @@ const leaseMsDefault = 60;
 
 export const fencingScenario: AnyScenario = scenario({
   id: "mutex/fencing",
-  rows: [32],
   title: "Fencing tokens: the storage refuses an expired lock holder",
   about:
     "Clients lock a file, read it, and write it back with one more line. The lock is a lease, so a paused client can lose it without noticing, and write late. Each grant therefore has a higher token, and the storage refuses tokens below the highest that it has seen.",

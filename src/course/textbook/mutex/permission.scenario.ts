@@ -11,7 +11,6 @@ import { circularWait, deferredReply, sharedQueue } from "./simultaneous-request
 
 export const centralMutexScenario: AnyScenario = scenario({
   id: "mutex/central",
-  rows: [33],
   title: "A central lock: one coordinator keeps the queue",
   about:
     "A client asks the coordinator p0, waits for the grant, and reports when it has left: three messages per entry. If the coordinator or the holder crashes, all others wait forever.",
@@ -24,7 +23,6 @@ export const centralMutexScenario: AnyScenario = scenario({
 
 export const lamportMutexScenario: AnyScenario = scenario({
   id: "mutex/lamport",
-  rows: [33],
   title: "Lamport's mutual exclusion: a queue ordered by timestamps",
   about:
     "Every process keeps a copy of the queue. A process enters when its request is first and all others have sent a later message. On FIFO links this proves that no earlier request is on its way. An entry takes 3 (n − 1) messages.",
@@ -50,7 +48,6 @@ export const lamportMutexScenario: AnyScenario = scenario({
 
 export const ricartAgrawalaScenario: AnyScenario = scenario({
   id: "mutex/ricart-agrawala",
-  rows: [33],
   title: "Ricart–Agrawala: enter when all others have replied",
   about:
     "A process that is inside, or has an earlier request, defers its reply until it has left. An entry takes 2 (n − 1) messages. Silence means no, so a single crash blocks all processes.",
@@ -64,7 +61,6 @@ export const ricartAgrawalaScenario: AnyScenario = scenario({
 
 export const maekawaScenario: AnyScenario = scenario({
   id: "mutex/maekawa",
-  rows: [33],
   title: "Maekawa: votes from √n processes, and a cure for deadlock",
   about:
     "Any two voting sets intersect, and a voter has one vote. Processes that each hold some votes can wait for each other in a circle. So a voter that receives an earlier request asks for its vote back, and a process that cannot win returns it.",

@@ -9,7 +9,6 @@ const notClaimed = [{ id: "ME3", text: "Fairness: the token may reach a later re
 
 export const tokenRingScenario: AnyScenario = scenario({
   id: "mutex/token-ring",
-  rows: [33],
   title: "Token ring: only the holder of the token may enter",
   about:
     "One token goes round, whether a process needs it or not. If the network loses it, no process enters again. If the network duplicates it, two enter at once.",
@@ -33,7 +32,6 @@ export const tokenRingScenario: AnyScenario = scenario({
 
 export const suzukiKasamiScenario: AnyScenario = scenario({
   id: "mutex/suzuki-kasami",
-  rows: [33],
   title: "Suzuki–Kasami: a token that moves on demand",
   about:
     "A process sends a numbered request to all others. The token records which requests were served, so its holder can tell pending requests from old ones. An entry takes n messages, or none at the holder.",

@@ -58,7 +58,6 @@ const goalsOf = (n: number): readonly Goal[] => {
 
 export const atomicRegisterScenario: AnyScenario = scenario({
   id: "registers/abd",
-  rows: [48, 79],
   title: "Atomic register (ABD): linearizable reads and writes by quorum",
   about:
     "Every operation first reads from a majority and then writes to a majority. Any two majorities share a process, so an operation sees everything that finished before it. This is linearizable without any timing assumption, while a minority may crash.",
@@ -109,7 +108,6 @@ export const evenAtomicRegisterScenario: AnyScenario = withFourProcesses(atomicR
 
 export const loggedAtomicRegisterScenario: AnyScenario = scenario({
   id: "registers/abd-logged",
-  rows: [48],
   title: "Atomic register (ABD) whose processes crash and recover",
   about:
     "A process writes the value to disk before it acknowledges it. Requests are retransmitted until a majority has replied, so messages may be lost and processes may be down for a while.",
@@ -156,7 +154,6 @@ export const loggedAtomicRegisterScenario: AnyScenario = scenario({
 
 export const oneWriterRegisterScenario: AnyScenario = scenario({
   id: "registers/abd-one-writer",
-  rows: [47, 48],
   title: "Atomic register, one writer: readers write back what they read",
   about:
     "Before a reader returns a value, it stores the value at a majority. So no later reader can miss it, and reads are linearizable. Without the write-back three operations are enough to read the new value and then the old one.",

@@ -71,7 +71,6 @@ const regular: AnyProperty = { ...regularValidity("BONRR2"), name: "Regular vali
 
 export const maskingRegisterScenario: AnyScenario = scenario({
   id: "registers/byzantine-masking",
-  rows: [49],
   title: "Byzantine safe register: outvote the liars",
   about:
     "A liar can invent a value with a high timestamp, so the reader believes only what f + 1 processes report. Quorums must overlap in 2f + 1 processes, which takes n > 4f. A read during a write may find no such value: the register is safe, not regular.",
@@ -107,7 +106,6 @@ export const maskingRegisterScenario: AnyScenario = scenario({
 
 export const signedRegisterScenario: AnyScenario = scenario({
   id: "registers/byzantine-signed",
-  rows: [49],
   title: "Byzantine regular register: the writer signs its values",
   about:
     "The writer signs each value with its timestamp, so a liar can only return an old one. One correct process in the overlap of two quorums is enough, which takes n > 3f.",

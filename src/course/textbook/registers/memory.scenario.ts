@@ -77,7 +77,6 @@ const orderedBroadcast = <M>(order: string, model: SystemModel): Bound<Broadcast
 
 export const sequentialMemoryScenario: AnyScenario = scenario({
   id: "registers/sequential-consistency",
-  rows: [50],
   title: "Sequential consistency: one order of writes, and local reads",
   about:
     "Writes go through total-order broadcast, and reads use the local copy. A read may be stale, but one order explains all results. With causal broadcast the memory is only causally consistent, with FIFO broadcast only PRAM. Litmus tests show the difference.",
@@ -132,7 +131,6 @@ export const sequentialMemoryScenario: AnyScenario = scenario({
 
 export const ivyScenario: AnyScenario = scenario({
   id: "registers/ivy",
-  rows: [50],
   title: "Distributed shared memory: one writer or many readers per page",
   about:
     "A process fetches a page when it needs it, and then uses it without messages. Before a write, the manager p0 invalidates all other copies. IVY tolerates no crash.",

@@ -20,7 +20,6 @@ const votingStack = (quorums: Quorums): Bound<Register<string>> =>
 
 export const regularRegisterScenario: AnyScenario = scenario({
   id: "registers/majority-voting",
-  rows: [47],
   title: "Regular register by majority: two reads can go back in time",
   about:
     "A reader takes the latest value of a majority, so it never returns a value older than the last finished write. But during a write one reader may return the new value and a later reader the old one: the register is regular, not atomic.",
@@ -77,7 +76,6 @@ export interface QuorumRules {
 
 export const quorumsScenario: AnyScenario = scenario({
   id: "registers/quorums",
-  rows: [45],
   title: "Quorums: when a read misses the latest write",
   about:
     "Choose the quorums: R of n processes to read and W of n to write, a grid or a tree. Reads are correct exactly if every read quorum intersects every write quorum. With R + W = n the two can miss each other.",
@@ -132,7 +130,6 @@ export const quorumsScenario: AnyScenario = scenario({
 
 export const readOneWriteAllScenario: AnyScenario = scenario({
   id: "registers/read-one-write-all",
-  rows: [47],
   title: "Read one, write all: fast reads that need a failure detector",
   about:
     "A writer waits for every process that has not crashed, and a reader asks one. All processes but one may crash. But after one false suspicion a reader can return an old value.",

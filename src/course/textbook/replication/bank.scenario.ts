@@ -46,7 +46,6 @@ export const clockDecides: StateMachineRules = {
 
 export const bankScenario: AnyScenario = scenario({
   id: "replication/account",
-  rows: [52, 53],
   title: "State machine replication: same commands, same order",
   about:
     "An account holds $1,000. One branch deposits $100 while another adds 1 % interest. In one order the account ends at $1,111, in the other at $1,110. Replicas agree only if all of them apply the same commands in the same order.",

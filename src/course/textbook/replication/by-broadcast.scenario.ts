@@ -66,7 +66,6 @@ const convergence = (initial: unknown): AnyProperty =>
 
 export const byBroadcastScenario: AnyScenario = scenario({
   id: "replication/by-broadcast",
-  rows: [53],
   title: "Which broadcast does which update need?",
   about:
     "Appends to a text need total order. In an observed-remove set concurrent updates commute, so causal order is enough. All additions to a counter commute, so reliable broadcast is enough. A maximum is also idempotent: replicas can repeat their state, which makes up for what best-effort broadcast loses. p0 is the sequencer and does not crash. `quorate bounds --broadcasts` searches all 16 combinations.",

@@ -46,7 +46,6 @@ const failingLink = <M>(): Module<{
 
 export const capScenario: AnyScenario = scenario({
   id: "replication/cap",
-  rows: [81],
   title: "CAP: during a partition, answer or wait",
   about:
     "A partition separates two replicas forever. One accepts a write, and a client reads at the other. With choice=wait the register is linearizable, with choice=answer it is available. With both=true both properties are checked, and one of them fails. Without the partition, waiting gives both.",

@@ -1,6 +1,6 @@
 import { describe, type NodeId } from "../../../model/index.ts";
 import { type AnyProperty, property } from "../../../tools/checkers/index.ts";
-import { type AnyScenario, integer, type ScenarioDefinition, scenario } from "../../../tools/simulator/index.ts";
+import { type AnyScenario, integer, type Scenario, scenario } from "../../../tools/simulator/index.ts";
 import { idsFrom, processesOf } from "../roles.setup.ts";
 import { slowdownOf, timeoutOf } from "../slow-network.setup.ts";
 import { brokenChain, dirtyRead } from "./chain.story.ts";
@@ -42,11 +42,10 @@ const updatePropagation = (servers: readonly NodeId[]): AnyProperty =>
 
 const chainScenarioOf = (
   readsAt: ChainOptions["readsAt"],
-  lesson: Pick<ScenarioDefinition, "id" | "title" | "about" | "tellingRun">,
+  lesson: Pick<Scenario, "id" | "title" | "about" | "tellingRun">,
 ): AnyScenario =>
   scenario({
     ...lesson,
-    rows: [55],
     model: { network: "reliable", nodes: "crash-stop", timing: "synchronous" },
     labels: replicationLabels,
     parameters: {

@@ -68,7 +68,6 @@ const byRegister = (): Bound<CompareAndSetRegister<string>> =>
 
 export const compareAndSetScenario: AnyScenario = scenario({
   id: "replication/compare-and-set",
-  rows: [51],
   title: "Compare-and-set: why it needs total order",
   about:
     "If all replicas apply commands in one order, the first compare-and-set wins and the others fail. On an atomic register two processes can both read before either writes, and both win.",
@@ -107,7 +106,6 @@ export const compareAndSetScenario: AnyScenario = scenario({
 
 export const consensusCompareAndSetScenario: AnyScenario = scenario({
   id: "replication/compare-and-set-consensus",
-  rows: [51, 52],
   title: "Compare-and-set by consensus: any minority may crash",
   about:
     "The total order comes from consensus instead of one sequencer, so no single process is needed. In exchange it needs a majority and a network that eventually delivers in time.",

@@ -11,7 +11,6 @@ const firstView: View = { number: 1, primary: 1, backup: 2 };
 
 export const primaryBackupScenario: AnyScenario = scenario({
   id: "replication/primary-backup",
-  rows: [54],
   title: "Primary-backup: a deposed primary must not answer",
   about:
     "A view service names the primary and the backup, and promotes the backup if the primary stops sending pings. The old primary may only be cut off, and clients may still reach it. So it forwards every request, reads too, and the backup refuses requests of an old view. The view service does not crash.",

@@ -27,7 +27,6 @@ const removedStaysRemoved: AnyProperty = property<{ removed: number | null }>({
 
 export const addRemoveScenario: AnyScenario = scenario({
   id: "rpc/add-remove",
-  rows: [16],
   title: "Idempotence is not enough: a late retry undoes a removal",
   about:
     "Client 1 adds x, and the acknowledgement is lost. Client 2 removes x. Client 1 retries, and x is back, although adding is idempotent. Timestamps and tombstones let the server recognize the old request.",

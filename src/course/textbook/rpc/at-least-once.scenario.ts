@@ -35,7 +35,6 @@ const strangers = [100_000_001, 100_000_002];
 
 export const atLeastOnceScenario: AnyScenario = scenario({
   id: "rpc/at-least-once",
-  rows: [15, 16],
   title: "At-least-once RPC: a retry can count a like twice",
   about:
     "12,300 people like a post, and one more presses the button. The acknowledgement is lost, so the client retries. A counter now says 12,302; a set of users says 12,301.",

@@ -15,7 +15,6 @@ import { type Stub, stub } from "./stub.ts";
 
 export const atMostOnceScenario: AnyScenario = scenario({
   id: "rpc/at-most-once",
-  rows: [13, 15],
   title: "At-most-once RPC: the server remembers what it has executed",
   about:
     "The client retries until its deadline, and the server remembers the requests that it executed. This memory is volatile. After a restart the server refuses old requests, and the client learns that its call may or may not have run.",

@@ -20,7 +20,6 @@ const syncMsMax = 2;
 
 export const deadlinesScenario: AnyScenario = scenario({
   id: "rpc/deadlines",
-  rows: [15],
   title: "RPC deadlines: send the remaining time, not the time of day",
   about:
     "A busy server should not work on calls whose client has given up. Any clock can count down a duration, but a time of day differs from machine to machine.",

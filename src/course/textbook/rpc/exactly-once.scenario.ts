@@ -14,7 +14,6 @@ import { type Stub, stub } from "./stub.ts";
 
 export const exactlyOnceScenario: AnyScenario = scenario({
   id: "rpc/exactly-once",
-  rows: [15, 16],
   title: "Exactly-once RPC: retries plus durable deduplication",
   about:
     "Retrying until the reply arrives executes a request at least once. A table of executed requests makes it at most once, if the table survives crashes as the effects do. So each effect and its table entry are written in one log record.",

@@ -12,7 +12,6 @@ import { type Stub, stub } from "./stub.ts";
 
 export const idempotentRetryScenario: AnyScenario = scenario({
   id: "rpc/idempotent-retry",
-  rows: [15, 16],
   title: "Idempotence: which calls a client may safely retry",
   about:
     "The server remembers nothing, so the client retries only idempotent calls. Every other call fails at the first timeout: it may have been executed, but never twice. The network must not duplicate messages.",

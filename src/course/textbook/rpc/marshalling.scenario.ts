@@ -25,7 +25,6 @@ const palette: readonly Plain[] = [
 
 export const marshallingScenario: AnyScenario = scenario({
   id: "rpc/marshalling",
-  rows: [13],
   title: "Marshalling: turn values into bytes and back without loss",
   about:
     "Every value arrives as it was sent, and data of another version is rejected. JSON would lose maps, sets, bytes and the low bits of integers above 2^53.",

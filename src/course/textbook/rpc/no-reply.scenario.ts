@@ -60,7 +60,6 @@ const noAnswerMeansNotExecuted: AnyProperty = property<Record<"executed" | "fail
 
 export const noReplyScenario: AnyScenario = scenario({
   id: "rpc/no-reply",
-  rows: [14],
   title: "No reply: was it the request, the server or the reply?",
   about:
     "The client sends a request, gets no reply and gives up. Either the request was lost, the server crashed, or the reply was lost. All three look the same to the client, but in the last one the request was executed. quorate measure no-reply shows the three runs side by side.",

@@ -94,7 +94,6 @@ const groupFails = {
 
 export const movingRangesScenario: AnyScenario = scenario({
   id: "sharding/moving-ranges",
-  rows: [88],
   title: "Sharding: ranges of keys move while clients write",
   about:
     "Each group replicates its shards with Multi-Paxos, and a replicated controller keeps the shard map. A group stops serving a shard before it hands the shard over. So a client with an old map is refused, fetches the new map and retries. With replicas=1 the diagram shows the sharding alone.",
@@ -117,7 +116,6 @@ export const movingRangesScenario: AnyScenario = scenario({
 
 export const shardedTransactionsScenario: AnyScenario = scenario({
   id: "sharding/transactions",
-  rows: [80, 88],
   title: "Transactions across shards: locks and commit over Paxos groups",
   about:
     "The first group of a transaction coordinates it. Locks, votes and decisions are in the groups' logs, so the crash of a replica blocks no transaction. A shard moves only after its locks are released. The transaction checker judges each history.",

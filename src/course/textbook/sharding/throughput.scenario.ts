@@ -14,7 +14,6 @@ const delayMsMax = 0.5;
 
 export const throughputScenario: AnyScenario = scenario({
   id: "sharding/throughput",
-  rows: [88],
   title: "More groups, more throughput, unless one shard is hot",
   about:
     "Each replica takes costMs to apply a command, so more replicas add no capacity, but more groups do. The groups must reach three quarters of groups × 1,000 / costMs transactions a second. They fall short if all clients write to one shard, or if transactions span two groups, which takes five commands instead of one. No faults are injected.",

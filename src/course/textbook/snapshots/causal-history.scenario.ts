@@ -7,7 +7,6 @@ import { snapshotLabels } from "./labels.setup.ts";
 
 export const causalHistoryScenario: AnyScenario = scenario({
   id: "snapshots/causal-history",
-  rows: [21],
   title: "Causal histories: each event lists what happened before it",
   about:
     "Every message carries the names of all events that its sender knows of. An event happened before another exactly if it is in the other's history. If neither is in the history of the other, they are concurrent. `quorate happened-before` answers the same question for any trace.",

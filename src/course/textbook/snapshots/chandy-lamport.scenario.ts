@@ -10,7 +10,6 @@ const balance = 100;
 
 export const chandyLamportScenario: AnyScenario = scenario({
   id: "snapshots/chandy-lamport",
-  rows: [25],
   title: "Chandy–Lamport: count a bank's money while it moves",
   about:
     "Each branch starts with 100. A branch records its balance, sends a marker on every channel, and records what arrives before each marker of the others. The result is a consistent cut, although the bank may never have been in this state at one instant.",

@@ -43,7 +43,6 @@ const setupOf = ({ server, client }: DatabaseRoles, servers: number, values: Par
 
 export const twoPhaseLockingScenario: AnyScenario = scenario({
   id: "transactions/two-phase-locking",
-  rows: [80],
   title: "Two-phase locking: serializable, at the price of waiting",
   about:
     "A transaction locks what it reads and writes, and releases nothing before it ends. Two transactions could wait for each other at different servers, so the younger one aborts instead of waiting (wait-die). The transaction checker judges each history. No process crashes.",
@@ -61,7 +60,6 @@ export const twoPhaseLockingScenario: AnyScenario = scenario({
 
 export const snapshotIsolationScenario: AnyScenario = scenario({
   id: "transactions/snapshot-isolation",
-  rows: [80],
   title: "Snapshot isolation: no waiting, but write skew",
   about:
     "A transaction reads from a snapshot, and of two concurrent writers of a key only the first commits. If each reads the key that the other writes, both commit, and no serial order explains it: see claim=serializable. With validatesReads=true one of them aborts. No process crashes.",

@@ -203,3 +203,12 @@ export const clientWithIdentities = <Operation, Result>(
   options: Omit<PbftClientOptions, "bug">,
   nextIdentity: (() => NodeId) | null,
 ): Module<ClientSpec<Operation, Result>> => clientModule(clientSettingsOf(options), nextIdentity);
+
+/**
+ * A client of PBFT. It sends a request to the primary, and after a timeout to all replicas. It accepts a result that
+ * f + 1 replicas agree on, since one of them is correct.
+ *
+ * Source: Castro and Liskov 1999, section 4.1.
+ */
+export const pbftClient = <Operation, Result>(options: PbftClientOptions): Module<ClientSpec<Operation, Result>> =>
+  clientModule(clientSettingsOf(options), null);

@@ -1,4 +1,4 @@
-export { clientWithIdentities, type Invocations } from "./client.ts";
+export { clientWithIdentities, type Invocations, pbftClient } from "./client.ts";
 
 export {
   type ClientMessage,

@@ -1,15 +1,6 @@
 import type { NodeId, Signed } from "../../../model/index.ts";
 import type { Application } from "./state.ts";
 
-/** Values of the deprecated option `bug`, which only `service-scenarios/pbft/bug-option.ts` reads. */
-export type PbftBug =
-  | "quorum-2f"
-  | "view-change-without-certificates"
-  | "new-view-forgets"
-  | "counts-any-vote"
-  | "second-pre-prepare"
-  | "checkpoint-without-quorum";
-
 /** Options of a replica. */
 export interface PbftOptions<State, Operation, Result> {
   readonly application: Application<State, Operation, Result>;
@@ -47,8 +38,6 @@ export interface PbftOptions<State, Operation, Result> {
    * authentication codes are not transferable: a faulty client can send codes that only some replicas accept.
    */
   readonly isTransferable?: (request: Signed<unknown>) => boolean;
-  /** @deprecated Injects a known bug. To see one at work, use `quorate run byzantine/pbft --bug NAME`. */
-  readonly bug?: PbftBug | undefined;
 }
 
 /** Options of a client. */
@@ -56,6 +45,4 @@ export interface PbftClientOptions {
   readonly replicas: readonly NodeId[];
   /** Milliseconds until the client retries. It sends the retry to all replicas. */
   readonly retryMs?: number;
-  /** @deprecated Injects a known bug. To see one at work, use `quorate run byzantine/pbft --bug NAME`. */
-  readonly bug?: "believes-first-reply" | undefined;
 }

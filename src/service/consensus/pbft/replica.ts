@@ -28,9 +28,7 @@ import { recover } from "./storage.ts";
 import { changeView, receiveNewView, receiveViewChange } from "./view-change.ts";
 
 /** Fills in the defaults, and derives f and the quorum size. */
-export const settingsOf = <State, Operation, Result>(
-  options: Omit<PbftOptions<State, Operation, Result>, "bug">,
-): Settings => {
+export const settingsOf = <State, Operation, Result>(options: PbftOptions<State, Operation, Result>): Settings => {
   const { application, replicas, checkpointEvery = 100 } = options;
   const f = Math.floor((replicas.length - 1) / 3);
   return {
@@ -192,5 +190,5 @@ export const replicaModule = <Operation, Result>(settings: Settings): PbftReplic
  * Source: Castro and Liskov 1999, Practical Byzantine Fault Tolerance, section 4.
  */
 export const pbftReplica = <State, Operation, Result>(
-  options: Omit<PbftOptions<State, Operation, Result>, "bug">,
+  options: PbftOptions<State, Operation, Result>,
 ): PbftReplica<Operation, Result> => replicaModule(settingsOf(options));

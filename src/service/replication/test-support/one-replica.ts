@@ -56,7 +56,6 @@ export const exploreOneReplica = (
   const prepared = prepare(
     scenario({
       id: "service/one-replica",
-      rows: [52],
       title: "One client, one replica: append, append, get",
       model: { network: "fair-loss", nodes: "crash-stop", timing: "asynchronous" },
       parameters: {},

@@ -113,7 +113,6 @@ const prepared = (
   return prepare(
     scenario({
       id: "test/world",
-      rows: [],
       title: "world",
       model: { ...asynchronous, ...model },
       parameters: {},
@@ -348,7 +347,6 @@ describe("a write that a crash loses", () => {
       const what = prepare(
         scenario({
           id: "test/keeper",
-          rows: [],
           title: "keeper",
           model: { ...asynchronous, nodes: "crash-recovery" },
           parameters: {},

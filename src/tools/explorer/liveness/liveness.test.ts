@@ -209,7 +209,6 @@ describe("liveness is not decided", () => {
     const asked = prepare(
       scenario({
         id: "test/turns",
-        rows: [],
         title: "turns",
         model: ring.model,
         parameters: {},

@@ -137,7 +137,6 @@ const abdServer = (): Module<AbdSpec> => ({
 /** The ABD register, modelled as in Stateright. */
 export const abdReference: AnyScenario = scenario({
   id: "reference/abd",
-  rows: [],
   title: "A linearizable register on majorities (ABD), as published",
   about: "Published count, Stateright: 544 states with two clients and two servers.",
   model: { network: "reliable", nodes: "crash-stop", timing: "asynchronous" },

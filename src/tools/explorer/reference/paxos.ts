@@ -145,7 +145,6 @@ const paxosServer = (): Module<PaxosSpec> => ({
 /** A write-once register on single-decree Paxos, modelled as in Stateright. */
 export const paxosReference: AnyScenario = scenario({
   id: "reference/paxos",
-  rows: [],
   title: "Single-decree Paxos behind a register, as published",
   about: "Published count, Stateright: 16,668 states with two clients and three servers.",
   model: { network: "reliable", nodes: "crash-stop", timing: "asynchronous" },

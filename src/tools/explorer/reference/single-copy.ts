@@ -28,7 +28,6 @@ const singleCopy = (): Module<{
 /** An unreplicated register, modelled as in Stateright. It is linearizable with one server but not with two. */
 export const singleCopyReference: AnyScenario = scenario({
   id: "reference/single-copy",
-  rows: [],
   title: "A register with one copy a server",
   about:
     "Published counts, Stateright: 93 states with two clients and one server; with two servers a read misses a finished write after four steps. The 54 states published for that are those to depth 7, where the search stops; in all there are 62.",

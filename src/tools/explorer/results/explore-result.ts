@@ -6,13 +6,6 @@ import type { Cut, Limit } from "../search/search-status.ts";
 import type { ExploredRun } from "./counterexample.ts";
 import type { Narrowing } from "./narrowings.ts";
 
-/** @deprecated No search reports growth. */
-export interface Growth {
-  readonly place: string;
-  readonly values: number;
-  readonly late: number;
-}
-
 /** What an exhaustive search found. */
 export interface ExploreResult {
   readonly scenario: string;
@@ -42,8 +35,6 @@ export interface ExploreResult {
    * If a breadth-first search is incomplete: the size of its last level, and how many of those states were expanded.
    */
   readonly lastLevel?: { readonly states: number; readonly taken: number };
-  /** @deprecated It is always empty. */
-  readonly growing: readonly Growth[];
   /** The bounds and assumptions of the search, as text. */
   readonly bounds: readonly string[];
   /** Why symmetry reduction was requested but not used. */

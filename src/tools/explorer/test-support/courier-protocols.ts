@@ -112,7 +112,6 @@ const allOnce = (waiting: readonly number[]): AnyProperty =>
 /** A protocol with random rules, whose liveness property holds for some seeds only. */
 export const courierProtocol: AnyScenario = scenario({
   id: "test/courier",
-  rows: [],
   title: "A finite protocol with random rules",
   model: { network: "reliable", nodes: "crash-stop", timing: "asynchronous" },
   parameters: { seed: integer("seed of the rules", 1, 0, 1_000_000) },

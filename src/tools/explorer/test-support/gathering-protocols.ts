@@ -91,7 +91,6 @@ const before = (first: number, then: number): AnyProperty =>
 /** Generated processes that wait for a quorum of messages and then send their own, like most textbook protocols. */
 export const gatheringProtocol: AnyScenario = scenario({
   id: "test/gathering",
-  rows: [],
   title: "Processes that wait for a quorum",
   model: { network: "reliable", nodes: "crash-stop", timing: "asynchronous" },
   parameters: { seed: integer("seed of the numbers", 1, 0, 1_000_000), n: integer("processes", 3, 2, 5) },

@@ -86,7 +86,6 @@ const philosopher = (
 /** Two philosophers and two forks. They take the forks in opposite orders, or in the same order if `ordered` is set. */
 export const philosophersScenario: AnyScenario = scenario({
   id: "test/philosophers",
-  rows: [],
   title: "Philosophers who never eat, and some who do",
   model: { network: "reliable", nodes: "crash-stop", timing: "asynchronous" },
   parameters: {
@@ -147,7 +146,6 @@ const insisting = (): Module<{
 /** One process retransmits to another over fair-loss links. */
 export const insistingScenario: AnyScenario = scenario({
   id: "test/insisting",
-  rows: [],
   title: "Retransmits until acknowledged",
   model: { network: "fair-loss", nodes: "crash-stop", timing: "asynchronous" },
   parameters: {},
@@ -194,7 +192,6 @@ const ringMember = (
 /** A token that circulates forever. */
 export const ringScenario: AnyScenario = scenario({
   id: "test/ring",
-  rows: [],
   title: "A token goes round",
   model: { network: "reliable", nodes: "crash-stop", timing: "asynchronous" },
   parameters: { n: integer("processes", 3, 2, 6), lazy: toggle("whether a draw decides if the token goes on", false) },
@@ -244,7 +241,6 @@ const patient = (): Module<{
 /** One process waits for silence. The other may be a traitor that sends forever. */
 export const pesteredScenario: AnyScenario = scenario({
   id: "test/pestered",
-  rows: [],
   title: "Waits for silence",
   model: { network: "reliable", nodes: "byzantine", timing: "asynchronous" },
   parameters: {},

@@ -77,7 +77,6 @@ const forbids = (first: readonly [number, number], then: readonly [number, numbe
 /** A protocol of three processes with random rules, and a property that holds for some seeds and not for others. */
 export const smallProtocol: AnyScenario = scenario({
   id: "test/small",
-  rows: [],
   title: "A protocol with random rules",
   model: { network: "reliable", nodes: "crash-stop", timing: "asynchronous" },
   parameters: { seed: integer("seed of the rules", 1, 0, 1_000_000) },
@@ -178,7 +177,6 @@ const rare = (value: number): AnyProperty =>
 /** A protocol of four processes. Three of them are interchangeable, unless `biased` is set. */
 export const equalProtocol: AnyScenario = scenario({
   id: "test/equal",
-  rows: [],
   title: "A protocol with random rules that name no process",
   model: { network: "reliable", nodes: "crash-stop", timing: "asynchronous" },
   parameters: {

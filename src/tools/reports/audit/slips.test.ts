@@ -333,6 +333,13 @@ describe("it refuses", () => {
     expect(() => explore(prepared(setup))).toThrow("write Array.from");
   });
 
+  it("a property that inspects only the process that took a step, right after a crash", () => {
+    const inspect = (_: Any, look: Any, report: Any) => look.state(look.node, "") && report.premise();
+    const plan = [{ kind: "crash", at: 5, node: 0 }];
+    const setup = { plan, f: 1, properties: [onElection(() => undefined, { inspect })] };
+    expect(() => reportOf(setup)).toThrow("right after a crash, where `look.node` is undefined");
+  });
+
   it.each(["on", "inspect", "end"])("a promise from a property's %s, in both searches", (name) => {
     const setup = { properties: [{ ...onElection(() => undefined), [name]: () => Promise.resolve() }] };
     const refusal = `property P throws: its function ${name} returns a promise`;
@@ -517,15 +524,6 @@ describe("right code holds", () => {
 
   it("if its vocabulary has a certificate with several signers", () => {
     expect(outcomeOf({ ...quiet, vocabulary: [{ body: { body: 1, signers: [0, 0] } }] })[0]).toBe("holds");
-  });
-
-  it("if it inspects only the process that took a step", () => {
-    const inspect = (_: Any, look: Any, report: Any) => look.state(look.node, "") && report.premise();
-    const plan = [{ kind: "crash", at: 5, node: 0 }];
-    expect(outcomeOf({ ...quiet, plan, f: 1, properties: [onElection(() => undefined, { inspect })] })).toEqual([
-      "holds",
-      expect.stringContaining("P is not checked right after a crash"),
-    ]);
   });
 
   it("and its signed messages count as received", () => {

@@ -82,8 +82,8 @@ export const blackBoxesOf = (setup: Setup): BlackBoxes | undefined =>
   (setup as { readonly [blackBoxes]?: BlackBoxes })[blackBoxes];
 
 /**
- * A forced decision. A search sets it to the seed plus one, which selects the run's place in the sweep. Replay strings
- * of releases before 0.6.0 leave it at 0.
+ * A forced decision. A search sets it to the seed plus one, which selects the run's place in the sweep. At 0, the
+ * run has only random faults.
  */
 export const sweepDecision = "sweep";
 

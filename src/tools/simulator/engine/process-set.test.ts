@@ -29,7 +29,6 @@ const noProperty: AnyProperty = property({ id: "none", kind: "safety", text: "",
 const late = (startsAtMs: number): AnyScenario =>
   scenario({
     id: "test/late",
-    rows: [],
     title: "A process that starts later",
     model: { network: "fair-loss", nodes: "crash-recovery", timing: "asynchronous" },
     parameters: {},

@@ -19,7 +19,6 @@ import {
   TooHardError,
   withNames,
 } from "../../checkers/index.ts";
-import { predicateOf } from "../../checkers/properties/invariant.ts";
 import { observedPortsOf } from "../../checkers/properties/observed-ports.ts";
 import { initialStateOf } from "../../checkers/properties/own-property.ts";
 import { thrownId } from "../../checkers/properties/thrown-id.ts";
@@ -345,10 +344,9 @@ export class Recorder {
           monitor.property.inspect?.(monitor.state, look, this.#report),
         );
       } catch (thrown) {
-        // Properties of earlier releases may expect that a process has just taken a step.
-        if (look.node !== undefined || predicateOf(monitor.property)) throw propertyErrorOf(monitor.property, thrown);
-        const why = messageWithLine(thrown);
-        this.#witness.doubt(`${monitor.property.id} is not checked right after a crash, where it throws: ${why}.`);
+        const error = propertyErrorOf(monitor.property, thrown);
+        if (look.node === undefined) error.message += ". This is right after a crash, where `look.node` is undefined";
+        throw error;
       } finally {
         this.#current = null;
       }

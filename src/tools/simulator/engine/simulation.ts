@@ -11,7 +11,7 @@ import { Nemesis } from "../harsh/nemesis.ts";
 import { drawFlips } from "../harsh/shapes/flips.ts";
 import { Lanes } from "../harsh/shapes/lanes.ts";
 import { Reigns } from "../harsh/shapes/reigns.ts";
-import { type Shape, shapeOfRun } from "../harsh/shapes/shape.ts";
+import { shapeOfRun } from "../harsh/shapes/shape.ts";
 import { drawTactics, planBeside, type Tactics } from "../harsh/tactics.ts";
 import { SimulatedNetwork } from "../network/simulated-network.ts";
 import { UsageError } from "../scenario/usage-error.ts";
@@ -67,7 +67,6 @@ export class Simulation {
   readonly #inputs: InputRouter;
   readonly #boxes: BoxRun | undefined;
   readonly #harsh: HarshVariant | undefined;
-  readonly #shape: Shape | undefined;
 
   constructor(given: RunInput) {
     // The swarm variant and the workload are drawn before the recorder exists, so their decisions are not traced.
@@ -79,13 +78,12 @@ export class Simulation {
     const shape = given.schedule === "timed" ? shapeOfRun(variant) : undefined;
     const harsh = given.timescale && drawHarshVariant(variant, given.timescale, byRound ? "rounds" : shape);
     this.#harsh = harsh;
-    this.#shape = harsh?.style === shape ? shape : undefined;
     const input = harsh?.input ?? variant;
     const tactics = harsh === undefined ? undefined : drawTactics(harsh);
     const world = createWorld(input, this.#nodes);
     this.#world = world;
     this.#plan = planBeside(tactics, faultPlanOf(input), input.setup);
-    if (this.#shape === "flips") this.#plan.push(...drawFlips(input, tactics!));
+    if (harsh?.style === "flips") this.#plan.push(...drawFlips(input, tactics!));
     this.#nodes.push(...createNodes(world, (node, output) => this.#outputs.route(node, output)));
     if (byRound) world.rounds = new RoundFaults(world, traitorsIn(this.#plan));
     const network = new SimulatedNetwork(world, createTraitors(world, this.#plan));
@@ -99,19 +97,16 @@ export class Simulation {
   }
 
   #nemesisWith(tactics: Tactics): ActionWatcher {
-    if (this.#shape === "lanes") return new Lanes(this.#world, tactics);
-    if (this.#shape === "reigns") return new Reigns(this.#world, tactics, this.#calls, this.#faultControl());
+    if (this.#harsh?.style === "lanes") return new Lanes(this.#world, tactics);
+    if (this.#harsh?.style === "reigns") return new Reigns(this.#world, tactics, this.#calls, this.#faultControl());
     return new Nemesis(this.#world, tactics, this.#calls, this.#faultControl());
   }
 
-  /**
-   * The liveness timeout grows with the fault window, and a shape may end that window very early. Other runs keep their
-   * planned timing, and so the hashes of release 0.5.0.
-   */
+  /** The liveness timeout of a harsh run grows with the fault window, and a shape may end that window very early. */
   get #timing(): Timing {
     const { healedAtUs } = this.#faults;
-    if (healedAtUs === null || this.#shape === undefined) return this.#world.input.setup;
-    return this.#harsh!.timingAfter(healedAtUs / microseconds);
+    if (healedAtUs === null || this.#harsh === undefined) return this.#world.input.setup;
+    return this.#harsh.timingAfter(healedAtUs / microseconds);
   }
 
   #faultControl(): FaultControl {
@@ -227,7 +222,7 @@ export class Simulation {
       if (item === undefined) return "quiet";
       this.#dispatch(item);
       watch?.after(item);
-      if (item.kind === "heal" && this.#shape !== undefined) endUs = Math.min(endUs, deadlineUs(this.#timing, 1));
+      if (item.kind === "heal" && this.#harsh !== undefined) endUs = Math.min(endUs, deadlineUs(this.#timing, 1));
     }
   }
 

@@ -24,7 +24,6 @@ it.each([[Number.NaN], [Number.POSITIVE_INFINITY], [{ from: 0, to: Number.NaN }]
   (delay) => {
     const hasty = scenario({
       id: "test/hasty",
-      rows: [],
       title: "a delay that is no number",
       model: { network: "reliable", nodes: "crash-stop", timing: "synchronous" },
       parameters: {},

@@ -25,7 +25,6 @@ const noProperty: AnyProperty = property({ id: "none", kind: "safety", text: "",
 const lossy = prepare(
   scenario({
     id: "test/lossy",
-    rows: [],
     title: "A network that loses everything",
     model: { network: "fair-loss", nodes: "crash-stop", timing: "asynchronous" },
     parameters: {},

@@ -1,7 +1,7 @@
 import type { KnownOptions, Remedies } from "../../../model/arguments/unknown-options.ts";
 import type { ErasedModule, SystemModel } from "../../../model/index.ts";
 import type { AnyProperty } from "../../checkers/index.ts";
-import type { Call, Goal, Process, ScenarioDefinition, Script, Setup } from "./scenario.ts";
+import type { Call, Goal, Process, Scenario, Script, Setup } from "./scenario.ts";
 import { dialNames } from "./settings.ts";
 
 // Users' files are loaded without a type check. These lists detect misspelt fields, which would silently weaken a
@@ -11,9 +11,8 @@ import { dialNames } from "./settings.ts";
 export const modelFields: KnownOptions<SystemModel> = { network: true, nodes: true, timing: true };
 
 /** The fields of a scenario. */
-export const scenarioFields: KnownOptions<ScenarioDefinition> = {
+export const scenarioFields: KnownOptions<Scenario> = {
   id: true,
-  rows: true,
   title: true,
   about: true,
   labels: true,
@@ -36,6 +35,7 @@ export const setupFields: KnownOptions<Setup> = {
   properties: true,
   goals: true,
   swarm: true,
+  shape: true,
   plan: true,
   f: true,
   vocabulary: true,

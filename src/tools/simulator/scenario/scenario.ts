@@ -165,7 +165,9 @@ export interface Setup {
    */
   readonly swarm?: (
     draw: Draw,
-  ) => Partial<Pick<Setup, "processes" | "workload" | "faults" | "plan" | "windowMs" | "dials">>;
+  ) => Partial<Pick<Setup, "processes" | "workload" | "faults" | "plan" | "windowMs" | "dials" | "shape">>;
+  /** Gives every harsh run this shape. Draw it in `swarm`, together with a workload that suits it. */
+  readonly shape?: "flips" | "reigns" | "lanes";
   /** Limits on the randomly injected faults. */
   readonly faults?: FaultBudget;
   /** Faults at fixed times, in addition to the random ones. */
@@ -297,11 +299,9 @@ export interface Labels {
 }
 
 /** What `scenario` takes: processes, system model, workload, faults and properties. */
-export interface ScenarioDefinition<D extends ParameterDefinitions = ParameterDefinitions, R extends object = object> {
+export interface Scenario<D extends ParameterDefinitions = ParameterDefinitions, R extends object = object> {
   /** `family/name`. */
   readonly id: string;
-  /** Numbers of the course topics that the scenario covers. New scenarios need none. */
-  readonly rows?: readonly number[];
   readonly title: string;
   /** A paragraph that explains what the scenario demonstrates. */
   readonly about?: string;
@@ -334,19 +334,13 @@ export interface ScenarioDefinition<D extends ParameterDefinitions = ParameterDe
   readonly counterexamples?: readonly ExpectedCounterexample<NoInfer<R>>[];
 }
 
-/** A protocol with its system model, workload, faults and properties. */
-export interface Scenario<D extends ParameterDefinitions = ParameterDefinitions, R extends object = object>
-  extends ScenarioDefinition<D, R> {
-  readonly rows: readonly number[];
-}
-
 /** A scenario with its parameter and rule types erased. */
 export type AnyScenario = Scenario<never, never>;
 
 /** Defines a scenario and infers the types of its parameters. */
 export const scenario = <const D extends ParameterDefinitions, R extends object = object>(
-  definition: ScenarioDefinition<D, R>,
-): AnyScenario => ({ rows: [], ...definition }) as unknown as AnyScenario;
+  definition: Scenario<D, R>,
+): AnyScenario => definition as unknown as AnyScenario;
 
 /**
  * A known bug: a correct protocol with one rule changed. The search for it uses the same scenario, seeds and budgets as

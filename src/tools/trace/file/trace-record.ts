@@ -145,7 +145,7 @@ const labels: Read<NonNullable<TraceHeader["labels"]>> = (found, path) =>
 
 const violation: Read<NonNullable<TraceHeader["violation"]>> = (found, path) => {
   const raw = record(found, path);
-  // 0.3.0 and 0.4.0 wrote a missing loop as `{"#undefined":true}`.
+  // Some stored traces have a missing loop as `{"#undefined":true}`.
   const loop = plain(raw["loop"] ?? null, `${path}.loop`) ?? undefined;
   return {
     property: string(raw["property"], `${path}.property`),

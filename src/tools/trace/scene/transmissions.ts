@@ -23,7 +23,7 @@ const isUpkeep = ({ data }: TraceEvent): boolean =>
 
 const binaryLength = new RegExp(`\\d${storyMarks.bytes}$`);
 
-/** The binary data of programs tells a reader nothing. Trace files of 0.4.0 have no `isBinary`, so this reads the text. */
+/** The binary data of programs tells a reader nothing. Stored traces may lack `isBinary`, so this reads the text. */
 const isOpaque = ({ path, name = "" }: TraceEvent): boolean => path === storyPath && binaryLength.test(name);
 
 const endsBySend = ({ events }: TraceView): ReadonlyMap<EventId, readonly TraceEvent[]> => {

@@ -27,7 +27,6 @@ export interface ScenarioDescription {
   readonly replayId: string;
   /** The command that runs it, without `npx quorate`. */
   readonly command: string;
-  readonly rows: readonly number[];
   readonly title: string;
   readonly about?: string | undefined;
   readonly model: SystemModel;
@@ -72,17 +71,7 @@ const describedDials = (parameters: DescribedParameters, { setup }: Prepared): D
 
 /** Describes a scenario. Throws a usage error if a setting names one of its parameters, but has an invalid value. */
 export const describeScenario = ({ scenario, replayId, file }: Loaded, set: Settings = {}): ScenarioDescription => {
-  const {
-    id,
-    rows,
-    title,
-    about,
-    model,
-    alsoModels = [],
-    notClaimed = [],
-    parameters,
-    counterexamples = [],
-  } = scenario;
+  const { id, title, about, model, alsoModels = [], notClaimed = [], parameters, counterexamples = [] } = scenario;
   const own = settingsFor({ parameters }, set);
   const prepared = prepare(scenario as never);
   if (Object.keys(own).length > 0) {
@@ -96,7 +85,6 @@ export const describeScenario = ({ scenario, replayId, file }: Loaded, set: Sett
     id,
     replayId,
     command: `run ${shellWord(file ?? id)}`,
-    rows,
     title,
     about,
     model,

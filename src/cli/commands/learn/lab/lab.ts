@@ -28,10 +28,9 @@ const describeAll = (all: readonly AnyScenario[]): readonly ScenarioDescription[
   (all as unknown as readonly Scenario[]).map((scenario) => describeScenario({ scenario, replayId: scenario.id }));
 
 const scenarioJson = (scenario: ScenarioDescription): object => {
-  const { id, rows, title, model, alsoModels, properties, notClaimed, parameters, dials } = scenario;
+  const { id, title, model, alsoModels, properties, notClaimed, parameters, dials } = scenario;
   return {
     id,
-    rows,
     title,
     model,
     ...(alsoModels.length === 0 ? {} : { alsoModels }),

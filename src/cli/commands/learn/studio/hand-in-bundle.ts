@@ -17,7 +17,7 @@ export const handInBundle = async (file: string, exercise: Exercise, given = "")
   return {
     code: `${bundled.code}; export const $supplied = ${JSON.stringify(bundled.supplied)};\n${teachers.code}`,
     map: JSON.parse(bundled.map) as Bundle["map"],
-    hash: await hashOfHandIn(path, bundled, given),
+    hash: hashOfHandIn(bundled, given),
     inputs: [...[...bundled.files.keys()].map((name) => join(dirname(path), name)), ...teachers.inputs],
   };
 };

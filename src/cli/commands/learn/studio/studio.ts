@@ -114,7 +114,7 @@ const suggestionsMax = 3;
 const didYouMean = (ids: readonly string[]): string =>
   ids.length === 0 ? "" : ` Did you mean ${ids.slice(0, suggestionsMax).join(" or ")}?`;
 
-/** `lesson/ID`, or `lesson/NUMBER` with a number of release 0.3.0. A step and a mode may follow, which the page checks. */
+/** `lesson/ID`, or `lesson/NUMBER` from a link without an id. A step and a mode may follow, which the page checks. */
 const lessonStart = (text: string, own: readonly OwnLesson[]): Start => {
   const [, name = "", ...rest] = text.split("/");
   if (name === "") return { hash: "lessons" };

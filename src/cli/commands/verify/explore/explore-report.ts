@@ -1,7 +1,6 @@
 import { counted, grouped } from "../../../../model/text/numbers.ts";
 import { shellWord } from "../../../../service/host/shell-word.ts";
 import { fairnessText } from "../../../../tools/explorer/liveness/liveness.ts";
-import { isLimit } from "../../../../tools/explorer/search/search-status.ts";
 import type { ExploreReport } from "../../../../tools/reports/reports.ts";
 import { bugText, missedBugText } from "../../../../tools/reports/text/bug-text.ts";
 import { occurrenceLines, occurrencesJson, withoutWarned } from "../../../../tools/reports/text/occurrences-text.ts";
@@ -190,8 +189,6 @@ export const exploreJson = (report: ExploreReport): object => {
     complete,
     ...(cut === null ? {} : { cut, open }),
     ...(lastLevel === undefined ? {} : { lastLevel }),
-    // Released programs may expect this field after a limit.
-    ...(isLimit(cut) && { growing: [] }),
     ...(warningsOf(report).length > 0 && { warnings: warningsOf(report) }),
     bounds,
     ...(report.occurrences && { occurrences: occurrencesJson(report.occurrences, false) }),

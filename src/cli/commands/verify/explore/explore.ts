@@ -16,7 +16,6 @@ import { phaseLoading, pulseGenerated, pulseOpen, pulsePhase, pulseRuns } from "
 import type { ExploreTask, ScenarioReference } from "../../../../tools/searches/search-task.ts";
 import { lostExploration } from "../../../../tools/workers/lost-exploration.ts";
 import {
-  deprecatedAlias,
   exerciseOption,
   exitCodes,
   type Finish,
@@ -131,10 +130,10 @@ const progressText = (scenario: ScenarioReference, pulse: Int32Array, seconds: n
 };
 
 /** Looks up ids before workers start, so that a wrong id fails at once. */
-const argumentOf = async (text: string, set: Settings): Promise<ScenarioReference> => {
+const argumentOf = async (text: string): Promise<ScenarioReference> => {
   const scenario = scenarioArgument(text);
   if (scenario.kind === "file") return scenario;
-  if (isReferenceId(scenario.id)) referenceOf(scenario.id, set);
+  if (isReferenceId(scenario.id)) referenceOf(scenario.id);
   else await loadLabScenario(scenario.id);
   return scenario;
 };
@@ -185,7 +184,7 @@ const explore = async (patterns: readonly string[], flags: ExploreFlags): Promis
       if (flags[name] !== undefined) throw usage(`--${name} needs a single scenario: name one.`);
   if (flags.mutant !== undefined) (await import("../../../options/mutant-argument.ts")).mutantOf(flags.mutant);
   const jobs: ScenarioReference[] = [];
-  for (const text of texts) jobs.push(withExercise(await argumentOf(text, flags.set ?? {}), flags.exercise));
+  for (const text of texts) jobs.push(withExercise(await argumentOf(text), flags.exercise));
   if (flags.bug !== undefined) checkBug(jobs[0]!, flags);
   if (flags.bug === true) return listBugs("explore", jobs[0]!, flags.json);
   const reports = new Map<ScenarioReference, ExploreReport>();
@@ -222,14 +221,14 @@ search that reaches a limit of time, memory or depth is undecided.
 A goal holds if a run reaches it, and is violated if no run does. If the search
 could not inject a fault of the model, a missed goal is undecided.
 
-Examples: quorate explore reference/two-phase-commit --set managers=5
+Examples: quorate explore reference/paxos --set clients=2
           quorate explore consensus/paxos-safety --goal chosen --timeouts 2
           quorate explore registers/abd --bug no-query-phase`;
 
 export const declareExplore = (command: Command, finish: Finish): void => {
   command
     .description(
-      "Explores every order of events, every random choice and every fault within the bounds, on the protocol's own code. Each distinct state is visited once. Reference models with published counts: reference/two-phase-commit, reference/paxos, reference/abd, reference/single-copy.",
+      "Explores every order of events, every random choice and every fault within the bounds, on the protocol's own code. Each distinct state is visited once. Reference models with published counts: reference/paxos, reference/abd, reference/single-copy.",
     )
     .argument("<ID|FILE.ts...>", "ids of scenarios or of reference models, or files that export a scenario")
     .addOption(modelOption("network", "the network model", networkModels))
@@ -281,7 +280,6 @@ export const declareExplore = (command: Command, finish: Finish): void => {
     )
     .addOption(workersOption())
     .option("--keep-going", "continue after a violation, to count all states within the bounds")
-    .addOption(deprecatedAlias("--go-on", "keepGoing"))
     .option("--no-symmetry", "visit every state, not one per orbit of interchangeable processes")
     .option("--no-reduction", "disable partial-order reduction: take every step")
     .option("--trace <FILE>", "write the first violation to a trace file")

@@ -12,7 +12,6 @@ import { serverViews } from "./raft.views.ts";
 
 export const raftDamageScenario: AnyScenario = scenario({
   id: "consensus/raft-damage",
-  rows: [65],
   title: "Raft with damaged disks: a log that has lost synced entries",
   about:
     "A disk loses the end of its log, or all of it. The server keeps its term and vote, and gets the entries from the leader again. Until then its vote doesn't prove that a candidate has all committed entries. After a torn write it can't tell whether it has lost any.",

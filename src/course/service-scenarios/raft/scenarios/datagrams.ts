@@ -7,7 +7,6 @@ import { serverViews } from "./raft.views.ts";
 
 export const raftDatagramsScenario: AnyScenario = scenario({
   id: "consensus/raft-datagrams",
-  rows: [56, 63, 64, 65],
   title: "Raft over datagrams: a leader that receives no replies",
   about:
     "There are no sessions: messages, snapshots among them, arrive late, twice and out of order. At the end one server may receive nothing while all others receive its messages. If it is the leader, it must notice and step down, because its followers have no reason to replace it.",

@@ -32,7 +32,6 @@ const disks =
 
 export const raftDiskSpaceScenario: AnyScenario = scenario({
   id: "consensus/raft-disk-space",
-  rows: [65],
   title: "Raft with full disks: hand over to a server with space",
   about:
     "A leader without disk space cannot write, so it transfers its leadership to a voter that has space. If all disks are full, the leader stays. Servers without space let others start an election first.",

@@ -22,7 +22,6 @@ type Message = RaftMessage<string, never>;
 
 export const raftExploredScenario: AnyScenario = scenario({
   id: "consensus/raft-explored",
-  rows: [63, 64, 65],
   title: "Raft in every order of events, within small bounds",
   about:
     "The rules of Figure 2 of the Raft paper, over links that lose, duplicate and reorder messages, for `quorate explore`. Terms and log lengths are limited. Heartbeats are off unless asked for, since these links can deliver an old message again at any time.",

@@ -23,7 +23,6 @@ const electionTimeoutMsDefault = 60;
 
 export const raftLeaseTransferScenario: AnyScenario = scenario({
   id: "consensus/raft-lease-transfer",
-  rows: [65],
   title: "Raft lease reads while the leadership is transferred",
   about:
     "After a leadership transfer another server may win an election within the lease of the old leader, so the old leader must stop answering reads alone. The lease counts from the request to the followers, not from their reply, and a reply to an earlier request does not extend it.",

@@ -9,7 +9,6 @@ const electionTimeoutMsDefault = 200;
 
 export const raftLeaseScenario: AnyScenario = scenario({
   id: "consensus/raft-lease",
-  rows: [65],
   title: "Raft lease reads: a leader that answers without asking",
   about:
     "Followers that have heard from the leader vote for no other candidate for one election timeout. For that long the leader may answer reads alone. This needs clocks that never step and whose rates differ by less than a stated bound. A follower must keep this promise when its connection to the leader ends, and after a crash.",

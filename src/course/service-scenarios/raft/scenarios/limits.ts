@@ -25,7 +25,6 @@ const limits = {
 
 export const raftLimitsScenario: AnyScenario = scenario({
   id: "consensus/raft-limits",
-  rows: [63, 64, 65],
   title: "Raft under overload: full queues reject and recover",
   about:
     "Every queue of a server has a limit, here a few entries, reads, messages or bytes. Clients retry so often that each limit is reached. The server then rejects requests, and accepts them again once there is room.",

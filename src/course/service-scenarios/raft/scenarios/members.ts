@@ -70,7 +70,6 @@ const wishesOf = (draw: Draw, { n, voters, votersMin }: Cluster, count: number):
 
 export const raftMembersScenario: AnyScenario = scenario({
   id: "consensus/raft-members",
-  rows: [65],
   title: "Raft membership changes: joint consensus and learners",
   about:
     "Until the new voters take over, a majority of the old voters and a majority of the new ones must agree. New members start as learners. A leader can transfer its leadership on request. At least three servers vote, so that one may stop for good at any time.",

@@ -31,7 +31,6 @@ const operators =
 
 export const raftOneAtATimeScenario: AnyScenario = scenario({
   id: "consensus/raft-one-at-a-time",
-  rows: [65],
   title: "Raft membership changes: one server at a time",
   about:
     "If two sets of servers differ in one server, any two majorities of them intersect. So one server may be added or removed without joint consensus. Before it starts a change, a new leader must commit an entry of its own term, because it cannot know how the previous change ended.",

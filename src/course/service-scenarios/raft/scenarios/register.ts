@@ -7,7 +7,6 @@ import { serverViews } from "./raft.views.ts";
 
 export const raftScenario: AnyScenario = scenario({
   id: "consensus/raft",
-  rows: [63, 64, 65],
   title: "Raft: leader election, log replication and snapshots",
   about:
     "A majority elects a leader, and the leader replicates its log. Servers crash and lose what was not synced, disks are slow, and connections break. Every few writes a server saves a snapshot and truncates its log. A follower that has fallen behind receives the snapshot in chunks and resumes after a broken connection.",

@@ -9,7 +9,6 @@ import { raftStateSearches } from "./state-searches.ts";
 
 export const raftSafetyScenario: AnyScenario = scenario({
   id: "consensus/raft-safety",
-  rows: [63, 64, 65],
   title: "Raft without timing: committed entries are never lost",
   about:
     "Election timeouts are as short as message delays, and there are no sessions. So leaders change all the time, and their messages arrive late, twice and out of order. Committed entries stay, and reads are never stale.",

@@ -25,7 +25,6 @@ const writerAndReader = (n: number, operations: number): readonly Script[] => {
 
 export const raftStaleReadScenario: AnyScenario = scenario({
   id: "consensus/raft-stale-read",
-  rows: [65],
   title: "Raft: a leader that is cut off must not answer reads",
   about:
     "The network separates the first server from the others. If it was the leader, the others elect a new one, but it still considers itself the leader. It may answer a read only after a majority has confirmed that it leads. Without that it returns values that were overwritten.",

@@ -41,7 +41,6 @@ const worldOf = (draw: Draw, slowdown: number) => ({
 
 export const raftSwarmScenario: AnyScenario = scenario({
   id: "consensus/raft-swarm",
-  rows: [63, 64, 65],
   title: "Raft with random options, load and faults in every run",
   about:
     "Each run draws its own timeouts, message sizes, snapshots, crashes and delays. In some runs a second copy of a message arrives long after sender and receiver have forgotten the first.",

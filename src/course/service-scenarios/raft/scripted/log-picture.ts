@@ -78,7 +78,6 @@ export const logsScenario = (id: string, title: string, picture: LogPicture): An
   const stages = `--stages ${ids.slice(0, -1).join()} --goal ${ids.at(-1)}`;
   return scenario({
     id,
-    rows: [63, 64],
     title,
     about: `A question of MIT's lectures: could these logs be? The first entry of a term is its leader's own. \`npx quorate explore ${id} ${stages} --timeouts 7\` looks for a run that leads to the picture, and draws it.`,
     model: { network: "reliable", nodes: "crash-recovery", timing: "asynchronous" },

@@ -20,9 +20,7 @@ export interface Performance {
   /**
    * True if every `then` line passed, and the violated properties are exactly those that the script lists in `breaks`.
    */
-  readonly passed?: boolean;
-  /** @deprecated Use `passed`. */
-  readonly isAsSaid: boolean;
+  readonly passed: boolean;
   /** How often each safety property was checked. */
   readonly exercised: ReadonlyMap<string, number>;
   readonly trace: Trace;
@@ -120,5 +118,5 @@ export const perform = (situation: Situation, code = "unknown"): Required<Perfor
   const { breaks = [] } = situation;
   const passed = wrong.length === 0 && broken.size === breaks.length && breaks.every((one) => broken.has(one));
   const text = `${transcript.join("\n").trim()}\n`;
-  return { text, wrong, claims: count, violations, passed, isAsSaid: passed, exercised, trace };
+  return { text, wrong, claims: count, violations, passed, exercised, trace };
 };

@@ -87,7 +87,6 @@ const processesOf = (replicas: number, voters: number, { replica, ...changes }: 
 /** A scenario in which requests are pending while the leader and the members change. */
 export const requestsScenario: AnyScenario = scenario({
   id: "service/requests",
-  rows: [52, 65],
   title: "Changing leaders and members: every request ends once, and truthfully",
   about:
     "An operator transfers the leadership and changes the members, while clients call every replica. No client retries, since a retry would hide a lost request. Each request must end all the same, even at a replica that was removed or has no majority. A refusal must not deny an effect that the request may have.",

@@ -72,7 +72,6 @@ export const upgradeScenario = (from: AnyScenario, to: AnyScenario): AnyScenario
   const calls = Math.max(callsMin, Number(base.parameters["calls"]?.default ?? 0));
   const upgrade: Scenario = {
     id: `${to.id}-upgrade`,
-    rows: [],
     title: `${to.title}: a rolling upgrade, with the calls of the old version`,
     model: { ...base.model, nodes: "crash-recovery" },
     parameters: { ...base.parameters, calls: integer("calls of each client", calls, 1, 1_000) },

@@ -120,7 +120,6 @@ const setupOf = (
 
 export const storeScenario: AnyScenario = scenario({
   id: "service/store",
-  rows: [51, 52],
   title: "The whole store against a reference model",
   about:
     "Clients put, delete, read, compact, watch, and take leases and locks, all on the same few keys. Some use etcd's variants of the requests. They also revoke each other's leases and delete keys from the queues of locks. The store keeps its values and history in tiny files, which crashes tear. A model that shares no code with the store follows the log, and every answer and event is compared with it.",
@@ -134,7 +133,6 @@ export const storeScenario: AnyScenario = scenario({
 
 export const repairScenario: AnyScenario = scenario({
   id: "service/repair",
-  rows: [52],
   title: "The store with damaged disks",
   about:
     "The clients of service/store, while disks lose synced data: the end of a log or all of it, a file or its end, or one bit. At most a minority of the disks is damaged at a time. Each replica repairs itself from the leader, and every answer still equals the model's.",

@@ -70,7 +70,6 @@ const ttlMsDefault = 200;
 
 export const leaseScenario: AnyScenario = scenario({
   id: "service/lease",
-  rows: [52],
   title: "Leases expire by the time in the log: never early, and for good",
   about:
     "Each client takes a lease, renews it once, and uses it until it is refused. The leader counts the time and writes it into the log, so all replicas expire the lease at the same entry.",

@@ -96,7 +96,6 @@ const ttlMsDefault = 300;
 
 export const lockScenario: AnyScenario = scenario({
   id: "service/lock",
-  rows: [52],
   title: "A lock with leases and fencing tokens",
   about:
     "Clients queue up for a lock, and some give up. A holder that is cut off loses the lock, and knows it before the next one acquires it. It writes nevertheless, and the store refuses its token.",

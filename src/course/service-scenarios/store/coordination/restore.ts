@@ -113,7 +113,6 @@ const worker: Module<Spec> = {
 
 export const restoreScenario: AnyScenario = scenario({
   id: "service/restore",
-  rows: [52],
   title: "Clients run through a restore from a backup",
   about:
     "The disks of all replicas are restored from an earlier copy, while clients hold sessions, locks and watches. The log reuses its indexes, but no client may mistake a new session, lease or revision for an old one.",

@@ -166,7 +166,6 @@ const drawCalls = (draw: Draw, client: number, changes: number): readonly Call[]
 
 export const watchOptionsScenario: AnyScenario = scenario({
   id: "service/watch-options",
-  rows: [52],
   title: "Watches with previous values and filters, across crashes and partitions",
   about:
     "Each client watches the same keys three times: once without options, and twice with a filter, previous values or both. The three watches must agree, also when they resume at another replica in the middle of a revision.",

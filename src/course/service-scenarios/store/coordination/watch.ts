@@ -97,7 +97,6 @@ const watcher: Module<Spec> = {
 
 export const watchScenario: AnyScenario = scenario({
   id: "service/watch",
-  rows: [52],
   title: "Watches resume after crashes, partitions and compaction",
   about:
     "Clients write keys and watch some of them. The store remembers only six changes, so a watch that falls behind must end with an error instead of skipping events. Its client then starts a new one.",

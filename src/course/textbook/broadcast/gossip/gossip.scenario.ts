@@ -33,7 +33,6 @@ const probabilisticProperties = (percent: number): readonly AnyProperty[] =>
 
 export const eagerGossipScenario: AnyScenario = scenario({
   id: "broadcast/gossip-eager",
-  rows: [41],
   title: "Gossip: tell a few processes, which tell a few more",
   about:
     "No process sends more than a few messages, and nearly every process is reached. With a fan-out of 1 the rumour dies out. `quorate measure gossip` plots the infection curve of 1,000 processes.",
@@ -68,7 +67,6 @@ export const eagerGossipScenario: AnyScenario = scenario({
 
 export const lazyGossipScenario: AnyScenario = scenario({
   id: "broadcast/gossip-lazy",
-  rows: [41],
   title: "Gossip with repair: ask others for a missing message",
   about:
     "An unreliable broadcast reaches most processes. A process that notices a gap asks a few others, one of which has kept the message. After a while it gives up, so a message that arrives later is lost.",
@@ -100,7 +98,6 @@ export const lazyGossipScenario: AnyScenario = scenario({
 
 export const rumourScenario: AnyScenario = scenario({
   id: "broadcast/rumour-mongering",
-  rows: [41],
   title: "Rumour mongering: stop spreading what others already know",
   about:
     "A process that tells others what they already know loses interest. The sooner it does, the more processes never receive it.",

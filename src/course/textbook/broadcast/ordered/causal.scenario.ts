@@ -14,7 +14,6 @@ const causalProperties: readonly AnyProperty[] = properties(...reliableBroadcast
 
 export const waitingCausalScenario: AnyScenario = scenario({
   id: "broadcast/causal-waiting",
-  rows: [38],
   title: "Causal broadcast: a reply is never delivered before its question",
   about:
     "Each message carries a vector clock of what its sender had delivered. A receiver holds the message back until it has delivered as much.",
@@ -50,7 +49,6 @@ export const waitingCausalScenario: AnyScenario = scenario({
 
 export const noWaitingCausalScenario: AnyScenario = scenario({
   id: "broadcast/causal-no-waiting",
-  rows: [38],
   title: "Causal broadcast without waiting: send the whole past along",
   about:
     "No message is held back, because each one carries all messages that precede it. So messages grow without bound.",
@@ -77,7 +75,6 @@ export const noWaitingCausalScenario: AnyScenario = scenario({
 
 export const garbageCollectingCausalScenario: AnyScenario = scenario({
   id: "broadcast/causal-garbage-collecting",
-  rows: [38],
   title: "Causal broadcast without waiting: forget what all have seen",
   about:
     "A message is dropped from the past once every live process has delivered it. If the failure detector suspects a slow process, the past that this process still needs is dropped.",

@@ -45,7 +45,6 @@ const ordersOver = (broadcast: Bound<Broadcast<string>>): readonly string[] => {
   const prepared = prepare(
     scenario({
       id: "broadcast/conversation",
-      rows: [37, 38],
       title: "A says 1 and 3, B answers 2",
       model: { network: "reliable", nodes: "crash-stop", timing: "asynchronous" },
       parameters: {},

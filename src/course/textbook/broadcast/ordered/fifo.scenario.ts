@@ -8,7 +8,6 @@ import { fifoViews } from "./hold-back.views.ts";
 
 export const fifoScenario: AnyScenario = scenario({
   id: "broadcast/fifo",
-  rows: [37],
   title: "FIFO broadcast: each sender's messages are delivered in order",
   about: "Each sender numbers its messages. A receiver holds back a message that arrives too early.",
   model: { network: "reliable", nodes: "crash-stop", timing: "asynchronous" },

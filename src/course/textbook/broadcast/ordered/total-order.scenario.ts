@@ -30,7 +30,6 @@ const sequencer = 0;
 
 export const sequencerScenario: AnyScenario = scenario({
   id: "broadcast/total-order-sequencer",
-  rows: [39],
   title: "Total-order broadcast: one process numbers all messages",
   about:
     "All processes deliver messages in the order of the sequencer's numbers, without gaps. If the sequencer crashes, delivery stops.",
@@ -78,7 +77,6 @@ export const sequencerScenario: AnyScenario = scenario({
 
 export const lamportTotalOrderScenario: AnyScenario = scenario({
   id: "broadcast/total-order-lamport",
-  rows: [39, 40],
   title: "Total-order broadcast with Lamport clocks",
   about:
     "Messages are delivered by timestamp, once a later timestamp has arrived from every process. There is no leader, but one silent process blocks delivery everywhere.",
@@ -111,7 +109,6 @@ export const lamportTotalOrderScenario: AnyScenario = scenario({
 
 export const consensusTotalOrderScenario: AnyScenario = scenario({
   id: "broadcast/total-order-consensus",
-  rows: [39],
   title: "Total-order broadcast from consensus: survive any minority",
   about:
     "Messages are spread by reliable broadcast. Then the processes agree, round by round, on the next batch to deliver. The two problems are equivalent: total-order broadcast also solves consensus.",
@@ -140,7 +137,6 @@ export const consensusTotalOrderScenario: AnyScenario = scenario({
 
 export const fifoTotalOrderScenario: AnyScenario = scenario({
   id: "broadcast/fifo-total-order",
-  rows: [40],
   title: "FIFO-total order broadcast: both guarantees together",
   about:
     "FIFO broadcast runs on top of total-order broadcast. What it holds back depends only on the common sequence, so all processes still deliver in the same order.",

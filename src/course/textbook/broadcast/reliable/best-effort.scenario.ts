@@ -7,7 +7,6 @@ import { bestEffortBroadcast } from "./best-effort-broadcast.ts";
 
 export const bestEffortScenario: AnyScenario = scenario({
   id: "broadcast/best-effort",
-  rows: [34],
   title: "Best-effort broadcast: the sender crashes while sending",
   about:
     "If the sender is correct, every correct process delivers its message. If it crashes while sending, only some of them do.",

@@ -27,7 +27,6 @@ const restarting = (n: number, messages: number, f: number): Omit<Setup, "proces
 
 export const loggedBestEffortScenario: AnyScenario = scenario({
   id: "broadcast/logged-best-effort",
-  rows: [42],
   title: "Logged broadcast: deliver once, although receivers restart",
   labels: gossipLabels,
   about:
@@ -50,7 +49,6 @@ export const loggedBestEffortScenario: AnyScenario = scenario({
 
 export const loggedUniformScenario: AnyScenario = scenario({
   id: "broadcast/logged-uniform",
-  rows: [42],
   title: "Logged uniform broadcast: agreement across restarts",
   labels: gossipLabels,
   about:

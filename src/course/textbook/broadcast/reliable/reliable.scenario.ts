@@ -16,7 +16,6 @@ import { type LazyReliableRules, lazyReliableBroadcast } from "./lazy-reliable-b
 
 export const eagerReliableScenario: AnyScenario = scenario({
   id: "broadcast/eager-reliable",
-  rows: [35],
   title: "Eager reliable broadcast: every process relays each message",
   about: "Either all correct processes deliver a message or none does. The price is n² messages for each broadcast.",
   model: { network: "fair-loss", nodes: "crash-stop", timing: "asynchronous" },
@@ -48,7 +47,6 @@ const detectors: { readonly [name: string]: Partial<ExcludeOnTimeoutRules> } = {
 
 export const lazyReliableScenario: AnyScenario = scenario({
   id: "broadcast/lazy-reliable",
-  rows: [35],
   title: "Lazy reliable broadcast: relay only for crashed senders",
   about:
     "The failure detector must be complete: a crash that it misses breaks agreement. It need not be accurate, so any timeout will do: a false suspicion only costs messages.",

@@ -8,7 +8,6 @@ import { type MajorityAckUniformRules, majorityAckUniformBroadcast } from "./maj
 
 export const allAckUniformScenario: AnyScenario = scenario({
   id: "broadcast/uniform-all-ack",
-  rows: [36],
   title: "Uniform reliable broadcast: wait for every live process",
   about:
     "If any process delivers a message, even one that crashes right after, every correct process delivers it. Any number of processes may crash if the failure detector is perfect. A false suspicion lets a process deliver a message that no other process will deliver.",
@@ -37,7 +36,6 @@ export const allAckUniformScenario: AnyScenario = scenario({
 
 export const majorityAckUniformScenario: AnyScenario = scenario({
   id: "broadcast/uniform-majority-ack",
-  rows: [36],
   title: "Uniform reliable broadcast: wait for a majority",
   about:
     "It needs neither a failure detector nor a bound on delays, as long as a majority is correct. If half of the processes crash, it blocks, but stays correct.",

@@ -42,7 +42,6 @@ const setupOf = (n: number, f: number, options: ByzantineConsensusOptions, valid
 
 export const weakConsensusScenario: AnyScenario = scenario({
   id: "byzantine/weak-consensus",
-  rows: [74],
   title: "Weak Byzantine consensus: all agree, perhaps on a liar's value",
   about:
     "The first proposal that HotStuff commits is the decision. Weak validity demands a sensible value only if no process is faulty. A liar can impose its value even on processes that are unanimous.",
@@ -63,7 +62,6 @@ export const weakConsensusScenario: AnyScenario = scenario({
 
 export const strongConsensusScenario: AnyScenario = scenario({
   id: "byzantine/strong-consensus",
-  rows: [74],
   title: "Strong Byzantine consensus: a liar cannot impose its value",
   about:
     "HotStuff orders the signed proposals. A value needs f + 1 proposers, so one of them is honest. If the first 2f + 1 proposals have no such value, the honest processes disagree, and all decide null.",

@@ -22,7 +22,6 @@ const commandCounts = [1, 1, 2];
 
 export const hotStuffScenario: AnyScenario = scenario({
   id: "byzantine/hotstuff",
-  rows: [73],
   title: "HotStuff: a chain of certified blocks, with a new leader for each",
   about:
     "Replicas send signed votes to the leader, who combines them into a certificate. Three certified blocks in consecutive views commit the first. A new leader needs only the highest certificate. The pacemaker ends views that take too long.",

@@ -11,7 +11,6 @@ const blockMs = 600;
 
 export const proofOfWorkScenario: AnyScenario = scenario({
   id: "byzantine/proof-of-work",
-  rows: [75],
   title: "Sybils and proof of work: names are free, work is not",
   about:
     "A lottery picks who adds the next block, and the longest chain wins. An attacker with many names mines in secret, to undo a confirmed block. With a ticket for each name, it wins. With a ticket for each hash, only its share of the work counts.",

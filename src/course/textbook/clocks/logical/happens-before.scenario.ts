@@ -7,7 +7,6 @@ import { lamportClock } from "./lamport-clock.ts";
 
 export const happensBeforeScenario: AnyScenario = scenario({
   id: "clocks/happens-before",
-  rows: [21],
   title: "Happens-before: which events can have influenced which",
   about:
     "Events of one process are ordered, a message is sent before it is received, and the relation is transitive. Two events that it does not order are concurrent, whatever any clock says.",

@@ -7,7 +7,6 @@ import { compareHybrid, type HybridRules, type HybridStamp, hybridClock } from "
 
 export const hybridScenario: AnyScenario = scenario({
   id: "clocks/hybrid",
-  rows: [24],
   title: "Hybrid logical clocks: causal order close to real time",
   about:
     "Timestamps respect happens-before, as Lamport's do, and stay close to the time of day. They are ahead of the local clock by at most the difference between two clocks, as long as the clocks keep the assumed bound.",

@@ -11,7 +11,6 @@ const byCounterAlone = (a: LamportStamp, b: LamportStamp): number => a.time - b.
 
 export const lamportScenario: AnyScenario = scenario({
   id: "clocks/lamport",
-  rows: [22],
   title: "Lamport clocks: order events without physical time",
   about:
     "If a happened before b, then a has the smaller timestamp. The converse is false: the event with the smaller timestamp may be concurrent. With ties broken by process id, timestamps are a total order that contains happens-before.",

@@ -30,7 +30,6 @@ const moonConversation: readonly Script[] = [
 
 export const moonScenario: AnyScenario = scenario({
   id: "clocks/moon",
-  rows: [19, 23],
   title: "Why sorting by time of day shows a reply before its question",
   about:
     "A asks, B replies, and C receives the reply first. Sorted by time of day the reply may come first as well, since B's clock is behind A's. Sorted by vector clock it never does.",

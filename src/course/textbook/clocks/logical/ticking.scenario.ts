@@ -11,7 +11,6 @@ const ticksOf = (n: number): readonly number[] => Array.from({ length: n }, (_, 
 
 export const tickingScenario: AnyScenario = scenario({
   id: "clocks/ticking",
-  rows: [22],
   title: "Lamport clocks that tick at different rates",
   about: "A clock that is behind the timestamp of a received message is set forward, never back.",
   model: { network: "fair-loss", nodes: "crash-stop", timing: "asynchronous" },

@@ -8,7 +8,6 @@ import { isVectorBefore, mergeVectors, type VectorRules, vectorClock } from "./v
 
 export const vectorScenario: AnyScenario = scenario({
   id: "clocks/vector",
-  rows: [23],
   title: "Vector clocks: tell causal order from concurrency",
   about:
     "A timestamp has one counter for each process. Timestamps are ordered exactly when the events are, and incomparable exactly when the events are concurrent. No smaller timestamp can do this.",

@@ -8,7 +8,6 @@ import { berkeley, type ClockGroup } from "./berkeley.ts";
 
 export const berkeleyScenario: AnyScenario = scenario({
   id: "clocks/berkeley",
-  rows: [20],
   title: "Berkeley algorithm: clocks that agree without a true time",
   about:
     "The coordinator reads all clocks, computes the mean, and tells every process, itself included, how to correct its clock.",

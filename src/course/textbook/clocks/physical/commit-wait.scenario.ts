@@ -6,7 +6,6 @@ import { type Commits, type CommitWaitRules, commitWait } from "./commit-wait.ts
 
 export const commitWaitScenario: AnyScenario = scenario({
   id: "clocks/commit-wait",
-  rows: [24],
   title: "TrueTime and commit wait: wait until the timestamp has passed",
   about:
     "A transaction takes the latest possible current time as its timestamp and stays hidden until that time has passed on every clock, after 2ε. A transaction that starts later then gets a later timestamp, without any message between the two.",

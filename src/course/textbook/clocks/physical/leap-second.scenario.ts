@@ -13,7 +13,6 @@ const leap: LeapSecond = { at: 1_800_000_000_000 + leapsAtMs, smearMs: 100_000 }
 
 export const leapSecondScenario: AnyScenario = scenario({
   id: "clocks/leap-second",
-  rows: [20],
   title: "Leap seconds: repeat a second or smear it over the day",
   about:
     "A clock that inserts a leap second shows the last second of the day twice, so a duration across it can be negative, on all computers at once. A smeared clock runs a little slower for a while instead: every duration is slightly off, but none is negative.",

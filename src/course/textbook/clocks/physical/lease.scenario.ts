@@ -8,7 +8,6 @@ import { pausedHolder } from "./paused-holder.story.ts";
 
 export const leaseScenario: AnyScenario = scenario({
   id: "clocks/lease",
-  rows: [19],
   title: "Leases and clocks: when two processes hold one lease",
   about:
     "The holder must stop before the granter gives the lease to another process. This works if both measure a duration, starting when the holder sends its request. It fails if the lease ends at a time of day and a clock is set. After a restart the granter waits for one lease, since it has forgotten its grants. Each grant names its request, so that a late grant does not extend the lease.",

@@ -33,7 +33,6 @@ const looking = (timings: number): readonly Script[] => [
 
 export const ntpDisciplineScenario: AnyScenario = scenario({
   id: "clocks/ntp-discipline",
-  rows: [20],
   title: "NTP corrections: slew, step or panic",
   about:
     "A clock that is off by less than 125 ms is slewed: it runs slightly faster or slower. A larger offset is stepped, so a duration measured just then is wrong by the step. From 1,000 s on the process refuses to correct the clock and reports it. Meanwhile the clock drifts and is set by hand.",

@@ -42,7 +42,6 @@ const offsetText = "largest difference of a wall clock from true time";
 
 export const ntpScenario: AnyScenario = scenario({
   id: "clocks/ntp",
-  rows: [20],
   title: "NTP: estimate a clock's offset and bound the error",
   about:
     "One exchange gives four timestamps, and these give an offset and a delay. The estimated offset is off by at most half of the delay, so the exchange with the shortest delay is the best.",
@@ -83,7 +82,6 @@ export const ntpScenario: AnyScenario = scenario({
 
 export const ntpSymmetricScenario: AnyScenario = scenario({
   id: "clocks/ntp-symmetric",
-  rows: [20],
   title: "NTP on asymmetric paths: an error that no timestamp shows",
   about:
     "If both directions take equally long, the estimated offset is exact. Otherwise it is off by half of the difference, and nothing in the four timestamps shows that.",

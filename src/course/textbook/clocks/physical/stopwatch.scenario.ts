@@ -7,7 +7,6 @@ import { stopwatchViews } from "./stopwatch.views.ts";
 
 export const stopwatchScenario: AnyScenario = scenario({
   id: "clocks/stopwatch",
-  rows: [19, 20],
   title: "Time-of-day and monotonic clocks: a negative elapsed time",
   about:
     "NTP or an operator sets the time-of-day clock now and then. A duration measured on it can be negative; on a monotonic clock it cannot.",

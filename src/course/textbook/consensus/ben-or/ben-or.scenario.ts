@@ -7,7 +7,6 @@ import { coinToss } from "./coin-toss.story.ts";
 
 export const benOrScenario: AnyScenario = scenario({
   id: "consensus/ben-or",
-  rows: [58, 59, 67],
   title: "Ben-Or: consensus by coin toss, without any timing",
   about:
     "If the votes show no majority, each process tosses a coin. Sooner or later enough coins agree. Processes never decide differently, and the probability of running forever is 0.",

@@ -72,7 +72,6 @@ const falseSuspicion = {
 
 export const floodingScenario: AnyScenario = scenario({
   id: "consensus/flooding",
-  rows: [57, 60],
   title: "Flooding consensus: exchange all values and decide the smallest",
   about:
     "With a perfect failure detector, consensus needs no majority. Processes exchange the values that they know until a round passes without a new crash. Only correct processes agree: the consensus is regular, not uniform.",
@@ -100,7 +99,6 @@ export const floodingScenario: AnyScenario = scenario({
 
 export const hierarchicalScenario: AnyScenario = scenario({
   id: "consensus/hierarchical",
-  rows: [57, 60],
   title: "Hierarchical consensus: the first correct process imposes its value",
   about:
     "Processes decide one after the other, and each adopts the latest decision before its turn. The first one decides without asking. If it then crashes, the others may decide another value: the consensus is regular, not uniform.",
@@ -120,7 +118,6 @@ export const hierarchicalScenario: AnyScenario = scenario({
 
 export const uniformFloodingScenario: AnyScenario = scenario({
   id: "consensus/flooding-uniform",
-  rows: [57, 60],
   title: "Uniform flooding consensus: f + 1 rounds for f crashes",
   about:
     "No process decides before the last round, so even one that crashes afterwards agrees with the others. Each crash can hide a value for one round: f rounds are too few.",
@@ -144,7 +141,6 @@ export const uniformFloodingScenario: AnyScenario = scenario({
 
 export const uniformHierarchicalScenario: AnyScenario = scenario({
   id: "consensus/hierarchical-uniform",
-  rows: [57, 60],
   title: "Uniform hierarchical consensus: ask all before deciding",
   about:
     "The leader decides only after every live process has acknowledged its proposal. If it crashes, the next leader has the same value.",

@@ -12,7 +12,6 @@ import { multiPaxos } from "./multi-paxos.ts";
 
 export const multiPaxosScenario: AnyScenario = scenario({
   id: "consensus/multi-paxos",
-  rows: [62],
   title: "Multi-Paxos: a stable leader, a log, and its holes",
   about:
     "The leader runs phase 1 once for all slots. Each command then costs one round trip. Slots are chosen in any order, so a crashed leader may leave holes. The next leader fills them with no-ops.",
@@ -43,7 +42,6 @@ export const evenMultiPaxosScenario: AnyScenario = withFourProcesses(multiPaxosS
 
 export const flexiblePaxosScenario: AnyScenario = scenario({
   id: "consensus/flexible-paxos",
-  rows: [68],
   title: "Flexible Paxos: commit without a majority",
   about:
     "Only quorums of different phases must intersect: q1 + q2 > n. Here two of four replicas commit a command, and three elect a leader. The smaller the quorum for commands, the fewer crashes an election tolerates.",

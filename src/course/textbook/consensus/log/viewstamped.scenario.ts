@@ -13,7 +13,6 @@ import { viewstampedReplication } from "./viewstamped.ts";
 
 export const viewstampedScenario: AnyScenario = scenario({
   id: "consensus/viewstamped",
-  rows: [66],
   title: "Viewstamped Replication: a log in memory, recovered from the others",
   about:
     "Replicas take turns as the primary. Commands are never written to disk. A restarted replica has forgotten what it acknowledged, so it takes no part until it has recovered the log. Progress is required while at most f replicas are down or recovering at a time.",

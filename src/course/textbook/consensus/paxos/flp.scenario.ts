@@ -50,7 +50,6 @@ const proposals =
 
 export const flpScenario: AnyScenario = scenario({
   id: "consensus/flp",
-  rows: [58, 59],
   title: "FLP: an adversary that delays messages keeps Paxos undecided forever",
   about:
     "Random schedules decide. The adversary always delivers a message after which both 0 and 1 can still be decided. No process crashes and every message arrives, yet no process decides. Three ways out: a bound on delays, a failure detector, or a coin.",

@@ -9,7 +9,6 @@ import { paxos } from "./paxos.ts";
 
 export const ledPaxosScenario: AnyScenario = scenario({
   id: "consensus/paxos-led",
-  rows: [59, 61],
   title: "Paxos with a leader: stop duelling proposers",
   about:
     "Only the process that is trusted as leader proposes. While suspicions come and go, two leaders may duel; afterwards one remains and decides. Without any bound on delays there is no reliable leader election, so it may never decide.",

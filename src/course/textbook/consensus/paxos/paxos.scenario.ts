@@ -128,7 +128,6 @@ const setup = (
 
 export const paxosScenario: AnyScenario = scenario({
   id: "consensus/paxos",
-  rows: [57, 59, 61],
   title: "Paxos: agree on one value although processes crash",
   about:
     "Promises keep two ballots from choosing different values. They are on disk, so they survive crashes. Proposers back off for longer each time, so that one of them eventually succeeds.",
@@ -172,7 +171,6 @@ const plainly = { sync: "at once", carries: "multiset", order: "few interruption
 
 export const paxosSafetyScenario: AnyScenario = scenario({
   id: "consensus/paxos-safety",
-  rows: [57, 61],
   title: "Paxos without timing: it may get stuck but never disagrees",
   model: { network: "fair-loss", nodes: "crash-recovery", timing: "asynchronous" },
   labels: paxosLabels,

@@ -69,7 +69,6 @@ const explored = (
 /** The one-page Raft of figure 2, checked against every property that the production Raft must satisfy too. */
 export const figure2Scenario: AnyScenario = scenario({
   id: "consensus/raft-figure-2",
-  rows: [63, 64],
   title: "Raft on one page: leader election and log replication",
   about:
     "Figure 2 of the Raft paper, line by line, and nothing else. A majority elects a leader; the leader appends commands to its log, copies the log to the others, and commits an entry of its own term once a majority has it. That commits all earlier entries too.",

@@ -59,7 +59,6 @@ const sessionScenario = (guarantee: SessionGuarantee, title: string, rule: strin
   const violates = sessionProperty(guarantee).id;
   return scenario({
     id: `convergence/${guarantee}`,
-    rows: [85],
     title,
     about: `Servers propagate writes lazily, and clients move between them. ${rule} The price is availability: the server may have to wait for one that is down.`,
     model: { network: "reliable", nodes: "crash-stop", timing: "asynchronous" },

@@ -9,7 +9,6 @@ const propagationMs = 10;
 
 export const bandwidthScenario: AnyScenario = scenario({
   id: "links/bandwidth",
-  rows: [3],
   title: "Latency and bandwidth: why a long message takes longer",
   about:
     "A message takes the propagation delay plus the time to put its bytes on the link. A short message behind a long one waits for it. If the delay varies, the short one can overtake. A long message is many packets: with --network fair-loss, losing one packet loses the message.",

@@ -15,7 +15,6 @@ const direct = <M>(): Bound<Links<M>> => stack(acknowledgedLink<M>(), { fairLoss
 
 export const bridgeScenario: AnyScenario = scenario({
   id: "links/bridge",
-  rows: [12],
   title: "A partial partition: two processes that only a third can reach",
   about:
     "Connectivity is not transitive. The link between p0 and p2 is cut forever, but both reach p1. So {p0, p1} and {p1, p2} are two majorities, and each outer process believes that the other has crashed. Retransmission does not help over a cut link (route=direct); relaying through p1 does.",

@@ -17,7 +17,6 @@ const sendsMax = 40;
 
 export const fairLossLinkScenario: AnyScenario = scenario({
   id: "links/fair-loss",
-  rows: [5],
   title: "Fair-loss links: messages get lost, duplicated and reordered",
   about:
     "The network loses, duplicates and reorders messages, but a message that is sent again and again eventually arrives. With cutForEver=true the network drops everything forever. That is no longer a fair-loss link, and the check reports the scenario itself.",
@@ -52,7 +51,6 @@ export const fairLossLinkScenario: AnyScenario = scenario({
 
 export const stubbornLinkScenario: AnyScenario = scenario({
   id: "links/stubborn",
-  rows: [6],
   title: "Stubborn links: retransmit forever to beat message loss",
   about:
     "The sender retransmits every message forever, so each one gets through any fair loss. Its memory and its traffic grow without bound. A crash ends both: after a restart the sender has forgotten what to send.",

@@ -31,7 +31,6 @@ const scenarioOf = (
 ): AnyScenario =>
   scenario({
     id: `links/${timing}`,
-    rows: [18],
     title,
     about,
     model: { network: "reliable", nodes: "crash-stop", timing },

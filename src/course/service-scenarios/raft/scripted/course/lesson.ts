@@ -97,7 +97,6 @@ export const lesson = (given: Lesson): AnyScenario => {
   const unit = isUnreliable === true ? 120 : 60;
   return scenario({
     id: `raft/course/${name}`,
-    rows: [63, 64, 65],
     title,
     model,
     labels: raftLabels,

@@ -105,7 +105,6 @@ const stamping =
 
 export const accessScenario: AnyScenario = scenario({
   id: "service/access",
-  rows: [51, 52],
   title: "Users and roles against a reference model",
   about: "Clients of three users make the requests of `service/store`, while root changes their rights.",
   model: weakest,
