@@ -12,7 +12,7 @@ import { nodeFiles, storageError } from "../../../src/service/host/files/node-fi
 import { type Note, notesMachine } from "../../../src/service/replication/files/test-support/notes.ts";
 import { replicatedService } from "../../../src/service/replication/index.ts";
 import { type AnyService, readReplicaConfiguration } from "../../../src/service/server/index.ts";
-import { readMarks } from "../../../src/service/server/replica/restore-marker.ts";
+import { readMarker } from "../../../src/service/server/replica/restore-marker.ts";
 import { RestoredDirectory } from "../../../src/service/server/replica/restored-directory.ts";
 import { readClusterFile } from "../../../src/service/wire/index.ts";
 import { packageVersion } from "../../../src/service/wire/package-version.ts";
@@ -268,7 +268,7 @@ describe("a state machine with files", () => {
         async (error) => {
           expect(error).toMatchObject({ code: "DISK_FULL" });
           if (failures++ === 0) expect(readdirSync(directory)).toEqual([]);
-          else await expect(readMarks(directory)).rejects.toThrow(/did not finish/);
+          else await expect(readMarker(directory)).rejects.toThrow(/did not finish/);
           return false;
         },
       );

@@ -102,7 +102,6 @@ const raftClientStack = <Command, Answer, Query, Result>(
     servers,
     timeoutMs,
     retryMs: { from: 100, to: 200 },
-    resendMs: 5_000,
     join: (parts) => new Parts(parts) as Result,
   });
   return stack(client, { servers: bottom });

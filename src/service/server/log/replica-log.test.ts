@@ -232,7 +232,5 @@ it("a client's text can't begin a line, control a terminal, or push its address 
 });
 
 it("Raft declares every mark that has a line", () => {
-  expect(raft({ repairs: "announced" }).marks).toEqual(
-    expect.arrayContaining([...markLines.keys(), "sends a snapshot"]),
-  );
+  expect(raft({ repairs: "always" }).marks).toEqual(expect.arrayContaining([...markLines.keys(), "sends a snapshot"]));
 });

@@ -15,7 +15,7 @@ const raftWith = (fields: object): Raft<unknown, unknown> => {
     return module;
   };
   const options = { configuration: { voters: [0, 1, 2], ...fields }, service: replicatedService(keyValueMachine()) };
-  raftHostOptions(options as never, { needsEpochs: false } as never, () => undefined, { raft: { observed } } as never);
+  raftHostOptions(options as never, () => undefined, { raft: { observed } } as never);
   return modules[0]!;
 };
 

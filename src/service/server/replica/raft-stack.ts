@@ -13,7 +13,6 @@ import type { StoredAccess } from "../requests/rights-gate.ts";
 import { LeaseClock } from "./lease-clock.ts";
 import { memoryForState, memoryLimits } from "./quota-memory.ts";
 import type { AnyService, ReplicaServerOptions, ServedService } from "./replica-options.ts";
-import type { DirectoryMarks } from "./restore-marker.ts";
 import { reportingAccess } from "./stored-access.ts";
 import type { ReplicaPort } from "./waiting-replica.ts";
 import { watchedMachine } from "./watched-machine.ts";
@@ -49,7 +48,6 @@ const ownService = (
 /** A replica that agrees with the others by Raft. */
 export const raftHostOptions = (
   { configuration, service, raft: options, founds, storage }: ReplicaServerOptions,
-  _marks: DirectoryMarks,
   onStoredAccess: (stored: StoredAccess) => void,
   observer: ReplicaObserver,
 ): ConsensusOptions => {

@@ -15,16 +15,6 @@ const markerName = "restored.json";
 /** Listed among the features of a directory until `quorate snapshot restore` has written the whole directory. */
 export const unfinishedRestore = "an unfinished restore";
 
-/** What a replica must know about its directory before it has applied its log. */
-export interface DirectoryMarks {
-  /**
-   * If true, peers that don't support epochs are refused. So a leader can log an epoch before it has reached every
-   * member.
-   */
-  readonly needsEpochs: boolean;
-  readonly restore: Restore | null;
-}
-
 const parseMarker = (path: string, bytes: Uint8Array): Restore => {
   try {
     const restore: unknown = JSON.parse(new TextDecoder().decode(bytes));
@@ -50,13 +40,18 @@ export const featuresIfWhole = async (
 export const writeMarker = (files: Pick<Files, "writeSmall">, directory: string, restore: Restore): Promise<void> =>
   files.writeSmall(join(directory, markerName), new TextEncoder().encode(`${JSON.stringify(restore)}\n`));
 
-/** @throws DirectoryRefusedError if the marker is damaged, or a restore is unfinished. */
-export const readMarks = async (
+/**
+ * The restore that a directory is marked with, or null.
+ *
+ * @throws DirectoryRefusedError if the marker is damaged, or a restore is unfinished.
+ */
+export const readMarker = async (
   directory: string,
   files: Pick<Files, "readSmall"> = nodeFiles,
-): Promise<DirectoryMarks> => {
-  const needsEpochs = (await featuresIfWhole(files, directory)).includes(epochsFeature);
+): Promise<Restore | null> => {
+  // A directory lists this feature before it gets a marker.
+  if (!(await featuresIfWhole(files, directory)).includes(epochsFeature)) return null;
   const path = join(directory, markerName);
-  const bytes = needsEpochs ? await files.readSmall(path) : null;
-  return { needsEpochs, restore: bytes && parseMarker(path, bytes) };
+  const bytes = await files.readSmall(path);
+  return bytes && parseMarker(path, bytes);
 };

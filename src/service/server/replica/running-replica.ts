@@ -3,7 +3,7 @@ import { type Address, nodeFiles } from "../../host/index.ts";
 import { readingCopies } from "../../host/repair/found-superblock.ts";
 import { systemTimers } from "../../host/timers/timer-source.ts";
 import { renewalText } from "../../host/tls/renewal-text.ts";
-import type { ReplicaStatus } from "../../replication/index.ts";
+import type { ReplicaStatus, Restore } from "../../replication/index.ts";
 import type { AdminListener, AdminPages } from "../admin/admin-listener.ts";
 import { type FrontEndMetrics, replicaPages } from "../admin/replica-pages.ts";
 import type { ReplicaConfiguration } from "../config/replica-configuration.ts";
@@ -26,7 +26,7 @@ import type { Repairs } from "./repairs.ts";
 import { ReplicaNode } from "./replica-node.ts";
 import type { ReplicaServerOptions } from "./replica-options.ts";
 import { overridesIn } from "./replica-overrides.ts";
-import { type DirectoryMarks, readMarks } from "./restore-marker.ts";
+import { readMarker } from "./restore-marker.ts";
 
 const accessCheckMs = 2_000;
 
@@ -111,10 +111,10 @@ export class RunningReplica {
     const { configuration, storage } = options;
     const { cluster, member, directory, security } = configuration;
     const files = await readingCopies(storage?.files ?? nodeFiles, directory);
-    const marks = await readMarks(directory, files);
+    const restore = await readMarker(directory, files);
     const members = await MemberRegistry.open(member, directory, configuration.members, files);
     const replica = new RunningReplica(options, repairs, members, await openServer(security, cluster, member));
-    await replica.#start(marks);
+    await replica.#start(restore);
     return replica;
   }
 
@@ -147,14 +147,14 @@ export class RunningReplica {
     return this.#closing;
   }
 
-  async #start(marks: DirectoryMarks): Promise<void> {
+  async #start(restore: Restore | null): Promise<void> {
     const { configuration, service, onFailure } = this.#options;
     const { timers = systemTimers, pbftStack } = overridesIn(this.#options);
     const { member, members, admin } = configuration;
-    this.#observer.onStarting(marks.restore);
+    this.#observer.onStarting(restore);
     const consensus =
       configuration.pbft === undefined
-        ? raftHostOptions(this.#options, marks, (stored) => this.#handler.gate.onBoot(stored), this.#observer)
+        ? raftHostOptions(this.#options, (stored) => this.#handler.gate.onBoot(stored), this.#observer)
         : pbftHostOptions(configuration, service.machine, this.#trust, pbftStack);
     if (configuration.pbft === undefined) this.#compareQuota();
     await this.#frontEnds.load();
@@ -180,7 +180,7 @@ export class RunningReplica {
       },
     });
     try {
-      await this.#node.becomeReady(marks.restore);
+      await this.#node.becomeReady(restore);
       this.#handler.start();
       this.clientAddress = await this.#frontEnds.listen(members.find(({ id }) => id === member)!.client);
       if (admin !== undefined) this.#admin = await this.#openAdmin(admin);
