@@ -96,7 +96,7 @@ export const packageLoader = {
   name: "bundled-packages",
   load: {
     filter: { id: /node_modules.(protobufjs|@peculiar.x509)/ },
-    handler: (id) => converted.get(id) ?? converted.set(id, asModule(id)).get(id),
+    handler: (id) => converted.getOrInsertComputed(id, () => asModule(id)),
   },
   transform: {
     filter: { id: /node_modules/ },

@@ -99,7 +99,7 @@ interface Declaration {
 const sourcesByConstant = new Map<string, Source[]>();
 for (const source of sources)
   for (const [, name = ""] of source.text.matchAll(/^(?:export )?const (\w+)/gm))
-    sourcesByConstant.set(name, [...(sourcesByConstant.get(name) ?? []), source]);
+    sourcesByConstant.getOrInsert(name, []).push(source);
 
 const declarationsOf = (name: string): readonly Declaration[] =>
   (sourcesByConstant.get(name) ?? []).map(parse).flatMap(({ file, tree }) =>

@@ -97,7 +97,6 @@ export function chunkNames(chunks) {
     const layer = layers.find(({ path }) => path.test(sourceOf(id)));
     if (layer === undefined || ![...loaded.values()].some((modules) => modules.has(id))) return null;
     const key = [layer.name, ...(layer.cutBy ?? [...loaded.keys()]).filter((use) => loaded.get(use).has(id))].join();
-    if (!names.has(key)) names.set(key, `${layer.name}-${names.size}`);
-    return names.get(key);
+    return names.getOrInsertComputed(key, () => `${layer.name}-${names.size}`);
   };
 }

@@ -26,7 +26,7 @@ export const protocolSubject = (cpuSeconds: number): Subject => {
       const near = mutants.flatMap(({ target }, index) => (names.has(target) ? [index] : []));
       const profiles = new Map<string, Promise<readonly TestProfile[]>>();
       const testsIn: Bench["testsIn"] = (folder) =>
-        profiles.get(folder) ?? profiles.set(folder, profileTests(site, folder)).get(folder)!;
+        profiles.getOrInsertComputed(folder, () => profileTests(site, folder));
       const bench = { ...site, mutants, scenarios: await profileScenarios(site, near), testsIn, cpuSeconds };
       // A long measurement must not fail hours later, at the first survivor of a folder whose tests are broken.
       if (waiting.length >= manyMutants)

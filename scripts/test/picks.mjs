@@ -21,6 +21,6 @@ export const forVitest = (pattern) => new RegExp(pattern.replaceAll(" ", " (?:> 
 /** One pick for each file, in the order of the first ones. */
 export function merged(picks) {
   const patterns = new Map();
-  for (const { file, pattern } of picks) patterns.set(file, [...(patterns.get(file) ?? []), pattern]);
+  for (const { file, pattern } of picks) patterns.getOrInsert(file, []).push(pattern);
   return [...patterns].map(([file, all]) => (all.includes(undefined) ? { file } : { file, pattern: all.join("|") }));
 }

@@ -18,8 +18,9 @@ const textOf = (file) => readFileSync(join(root, file), "utf8");
 const patterns = new Map();
 
 export function matchesSource(source, file) {
-  if (!patterns.has(source)) patterns.set(source, new RegExp(`^${source.split("*").map(escaped).join(".*")}`));
-  return patterns.get(source).test(file);
+  return patterns
+    .getOrInsertComputed(source, () => new RegExp(`^${source.split("*").map(escaped).join(".*")}`))
+    .test(file);
 }
 
 /** The names of the features that a file belongs to. */

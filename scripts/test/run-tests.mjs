@@ -65,7 +65,7 @@ function failureLines(failures) {
   const byFile = new Map();
   for (const { file, failure } of failures) {
     const place = file === undefined ? "outside of a test file" : fromRoot(file);
-    byFile.set(place, [...(byFile.get(place) ?? []), `  ${failure}`]);
+    byFile.getOrInsert(place, []).push(`  ${failure}`);
   }
   return [...byFile].flatMap(([place, names]) => [`failed: ${place}`, ...names]);
 }

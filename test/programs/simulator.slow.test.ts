@@ -217,5 +217,5 @@ it("tells the story of calls, requests, output and exits", async () => {
     ...["POST /quit", "✕ exits with 3", 'quit() fails: gone: "away"', "▲ starts again"],
     ...["gets SIGTERM", "✕ is ended by SIGTERM", "the test fails: enough, at system.mjs:8"],
   ];
-  expect(text).toMatch(new RegExp(rows.map((row) => row.replace(/[(){}]/g, "\\$&")).join(".*")));
+  expect(text).toMatch(new RegExp(rows.map((row) => RegExp.escape(row)).join(".*")));
 });

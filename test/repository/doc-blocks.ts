@@ -171,7 +171,7 @@ const plainLines = (text: string): string =>
 /** Checks that the documented output appears in the real output. "…" matches any text. */
 function checkOutput(text: string): string | undefined {
   const parts = plainLines(text).split("…");
-  const pattern = parts.map((part) => part.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&")).join("[\\s\\S]*?");
+  const pattern = parts.map((part) => RegExp.escape(part)).join("[\\s\\S]*?");
   return new RegExp(`(?:^|\n)${pattern}(?:\n|$)`).test(plainLines(printed))
     ? undefined
     : `is not what the commands before it print: ${printed}`;

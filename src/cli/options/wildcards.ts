@@ -13,7 +13,7 @@ const matchesOf = (pattern: string): readonly string[] => {
   if (existsSync(pattern)) return [pattern];
   if (!/[*?]/.test(pattern) || dirname(pattern) === pattern) return [];
   const source = basename(pattern)
-    .replaceAll(/[$()+.[\\\]^{|}]/g, "\\$&")
+    .replaceAll(/[^*?]+/g, (literal) => RegExp.escape(literal))
     .replaceAll("?", ".")
     .replaceAll(/\*+/g, ".*");
   const name = new RegExp(`^${source}$`, process.platform === "win32" ? "i" : "");

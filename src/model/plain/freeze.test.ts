@@ -38,6 +38,8 @@ describe("freeze", () => {
     const set = freeze(new Set<unknown>([1, [2]]));
     const changes = [
       () => map.set("b", 1),
+      () => map.getOrInsert("b", 1),
+      () => map.getOrInsertComputed("b", () => 1),
       () => map.delete("a"),
       () => map.clear(),
       () => set.add(3),

@@ -7,7 +7,13 @@ const refuse = (what: string): PropertyDescriptor => ({
   },
 });
 
-const FROZEN_MAP: PropertyDescriptorMap = { set: refuse("Map"), delete: refuse("Map"), clear: refuse("Map") };
+const FROZEN_MAP: PropertyDescriptorMap = {
+  set: refuse("Map"),
+  getOrInsert: refuse("Map"),
+  getOrInsertComputed: refuse("Map"),
+  delete: refuse("Map"),
+  clear: refuse("Map"),
+};
 const FROZEN_SET: PropertyDescriptorMap = { add: refuse("Set"), delete: refuse("Set"), clear: refuse("Set") };
 
 const isOpen = (value: unknown): value is object =>

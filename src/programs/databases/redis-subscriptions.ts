@@ -38,8 +38,7 @@ export class RedisSubscriptions {
   /** Returns whether this was the last confirmation of the change. */
   noteConfirmation(confirmation: RedisMessage, change: SubscriptionChange): boolean {
     const subscribing = change.name.replace("UN", "");
-    const channels = this.#channels.get(subscribing) ?? new Set();
-    this.#channels.set(subscribing, channels);
+    const channels = this.#channels.getOrInsertComputed(subscribing, () => new Set());
     const channel = confirmation[2]!.value.toString("latin1");
     if (change.name === subscribing) channels.add(channel);
     else channels.delete(channel);

@@ -26,6 +26,6 @@ export const remembered = <Args extends readonly string[], Value>(
   };
   return (...args) => {
     const key = args.join("\0");
-    return (known.get(key) ?? known.set(key, outcomeOf(args)).get(key)!)();
+    return known.getOrInsertComputed(key, () => outcomeOf(args))();
   };
 };

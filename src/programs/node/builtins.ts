@@ -79,6 +79,5 @@ export const builtinOf = (name: string): unknown => {
       name,
       outside(() => templateOf(name)),
     );
-  if (!loaded().has(name)) loaded().set(name, templates.get(name)!());
-  return loaded().get(name);
+  return loaded().getOrInsertComputed(name, () => templates.get(name)!());
 };

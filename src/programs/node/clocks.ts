@@ -93,8 +93,7 @@ const simulateFileTimes = (): void => {
 const simulateEventTimes = (): void => {
   const times = new WeakMap<object, number>();
   patchProperty(Event.prototype, "timeStamp", function () {
-    if (!times.has(this)) times.set(this, uptimeMs());
-    return times.get(this);
+    return times.getOrInsertComputed(this, () => uptimeMs());
   });
   const show = patch(Event.prototype, inspect.custom, function (...args) {
     return show.apply(this, args).replace(/(?<=timeStamp: \D*(?:33m)?)\d+\.\d+/, this.timeStamp);

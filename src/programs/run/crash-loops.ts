@@ -54,8 +54,7 @@ export class CrashLoops {
   exited(machine: Machine, { code }: Exit, lifeUs: number, hasFaultStruck: boolean): void {
     const { node, host } = machine;
     if (host.manual === true || host.restart === "never") return;
-    const exits = this.#exits.get(node) ?? { ...noExits };
-    this.#exits.set(node, exits);
+    const exits = this.#exits.getOrInsertComputed(node, () => ({ ...noExits }));
     exits.failedAtUs = code === 0 || machine.isHeldDown ? undefined : machine.nowUs();
     exits.hasFinished ||= code === 0;
     if (code === null || code === 0 || machine.isHeldDown) {

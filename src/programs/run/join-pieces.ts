@@ -39,8 +39,7 @@ export const joinPieces = (events: readonly TraceEvent[]): readonly TraceEvent[]
     if (kind !== "deliver") lastActs.set(node, id);
     if (kind !== "deliver" || piece === undefined) continue;
     const { first = cause!, body, isLast } = piece;
-    if (!arrivals.has(first)) arrivals.set(first, []);
-    const previous = arrivals.get(first)!.at(-1);
+    const previous = arrivals.getOrInsert(first, []).at(-1);
     const isSoon = previous !== undefined && at - previous.delivery.at <= togetherMsMax;
     if (isSoon && (body === "" || (lastActs.get(node) ?? -1) < previous.delivery.id)) {
       if (body !== "") previous.bodies.push(body);

@@ -35,7 +35,7 @@ export const fetchOwnLessons = (): Promise<readonly OwnLesson[]> => fetchJson(ow
 
 /** The fields that the build has taken out of each frame: see scripts/build/write-lessons.mjs. */
 const unpackPictures = (base64: string): Promise<readonly object[]> => {
-  const bytes = Uint8Array.from(atob(base64), (character) => character.charCodeAt(0));
+  const bytes = Uint8Array.fromBase64(base64);
   return new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream("deflate"))).json();
 };
 

@@ -24,10 +24,9 @@ const Sections = (): JSX.Element => (
 );
 
 const lessonsByEntry = (): ReadonlyMap<GlossaryEntry | undefined, readonly LessonOutline[]> => {
-  const lessons = new Map<GlossaryEntry | undefined, readonly LessonOutline[]>();
+  const lessons = new Map<GlossaryEntry | undefined, LessonOutline[]>();
   for (const lesson of courseLessons)
-    for (const entry of new Set(termsByLesson[lesson.id]!.map(entryOf)))
-      lessons.set(entry, [...(lessons.get(entry) ?? []), lesson]);
+    for (const entry of new Set(termsByLesson[lesson.id]!.map(entryOf))) lessons.getOrInsert(entry, []).push(lesson);
   return lessons;
 };
 

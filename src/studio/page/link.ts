@@ -11,17 +11,15 @@ const converted = async (
   prefix: string,
   stream: CompressionStream | DecompressionStream,
 ): Promise<string> => {
-  const binary = atob(text.slice(prefix.length, -sumLength).replaceAll("-", "+").replaceAll("_", "/"));
-  const chunks = new Blob([Uint8Array.from(binary, (char) => char.charCodeAt(0))])
-    .stream()
-    .pipeThrough(stream)
-    .getReader();
-  let result = "";
+  const bytes = Uint8Array.fromBase64(text.slice(prefix.length, -sumLength), { alphabet: "base64url" });
+  const chunks = new Blob([bytes]).stream().pipeThrough(stream).getReader();
+  const result: number[] = [];
   for (let chunk = await chunks.read(); !chunk.done; chunk = await chunks.read()) {
-    for (const byte of chunk.value) result += String.fromCharCode(byte);
+    for (const byte of chunk.value) result.push(byte);
     if (result.length > bytesMax) throw new Error("The run is too large for a link.");
   }
-  return prefix + btoa(result).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "") + text.slice(-sumLength);
+  const body = Uint8Array.from(result).toBase64({ alphabet: "base64url", omitPadding: true });
+  return prefix + body + text.slice(-sumLength);
 };
 
 /** The part of the address for a replay string: compressed, if it is long and that helps. */

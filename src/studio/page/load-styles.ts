@@ -8,5 +8,5 @@ export const loadStyles = (file: string): Promise<unknown> => {
     const link = { rel: "stylesheet", href: studioUrl(file), onload: done, onerror: done };
     document.head.append(Object.assign(document.createElement("link"), link));
   };
-  return loaded.get(file) ?? loaded.set(file, new Promise(load)).get(file)!;
+  return loaded.getOrInsertComputed(file, () => new Promise(load));
 };

@@ -42,10 +42,8 @@ const finalStates = new WeakMap<object, unknown>();
 export const finalStateOf = <State, Input, Output>(
   specification: Specification<State, Input, Output>,
   order: Order<Input, Output>,
-): State => {
-  if (!finalStates.has(order)) finalStates.set(order, stateAfter(specification, specification.init(), order));
-  return finalStates.get(order) as State;
-};
+): State =>
+  finalStates.getOrInsertComputed(order, () => stateAfter(specification, specification.init(), order)) as State;
 
 /** Whether an operation may change the state. */
 export const isUpdate = <Input, Output>(

@@ -133,6 +133,6 @@ export const groupsOf = ({ setup }: Prepared, { symmetry = false }: ExploreOptio
   if (setup.processes.some(({ knows }) => knows !== undefined)) return [];
   const byStack = new Map<object, NodeId[]>();
   for (const [node, { stack, startsAtMs = 0, leavesAtMs }] of setup.processes.entries())
-    if (startsAtMs === 0 && leavesAtMs === undefined) byStack.set(stack, [...(byStack.get(stack) ?? []), node]);
+    if (startsAtMs === 0 && leavesAtMs === undefined) byStack.getOrInsert(stack, []).push(node);
   return [...byStack.values()].filter(({ length }) => length > 1);
 };

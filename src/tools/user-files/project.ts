@@ -28,8 +28,7 @@ export class Project {
   readonly #resolved = new Map<string, string | undefined>();
 
   compile(path: string): CompiledModule {
-    if (!this.#compiled.has(path)) this.#compiled.set(path, compileModule(path));
-    return this.#compiled.get(path)!;
+    return this.#compiled.getOrInsertComputed(path, () => compileModule(path));
   }
 
   /** The paths of the files that were compiled so far. */
@@ -44,8 +43,7 @@ export class Project {
   resolve(specifier: string, importer: string, kind: ImportKind): string | undefined {
     const folder = dirname(importer);
     const key = [specifier, folder, kind].join("\0");
-    if (!this.#resolved.has(key)) this.#resolved.set(key, resolveAsTypeScript(specifier, folder, kind));
-    return this.#resolved.get(key);
+    return this.#resolved.getOrInsertComputed(key, () => resolveAsTypeScript(specifier, folder, kind));
   }
 
   /** What a file imports by literal paths, whether or not those imports run. */

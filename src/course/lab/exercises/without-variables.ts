@@ -61,10 +61,8 @@ export const withoutVariables = (
 ): AnyBound => {
   // A stack that is used twice gets only one copy, because `shared` recognizes a stack by its identity.
   const copies = new Map<Blueprint, Blueprint>();
-  const copyOf = (first: Blueprint, again: () => Blueprint): Blueprint => {
-    if (!copies.has(first)) copies.set(first, newCopy(first, again));
-    return copies.get(first)!;
-  };
+  const copyOf = (first: Blueprint, again: () => Blueprint): Blueprint =>
+    copies.getOrInsertComputed(first, () => newCopy(first, again));
   const newCopy = (first: Blueprint, again: () => Blueprint): Blueprint => {
     // The exercise's own stacks are trusted, and forwarding would slow them down several times.
     const supplied = suppliedStackOf(first);

@@ -8,8 +8,9 @@ export interface TextPart {
 const sourceOf = (term: string): string =>
   `${term
     .trim()
-    .replaceAll(/[\\^$.*+?()[\]{}|/]/g, "\\$&")
-    .replaceAll(/[\s-]+/g, "[\\s-]+")
+    .split(/[\s-]+/)
+    .map((word) => RegExp.escape(word))
+    .join("[\\s-]+")
     .replace(/y$/i, "(?:y|ies)")}(?:e?s)?`;
 
 /** Whether a text is just this term, in any case, and in the singular or the plural. */

@@ -24,8 +24,10 @@ interface Known {
 const record = ({ sessions }: Known, index: number, entry: Entry, end: End<unknown>): number | undefined => {
   if (entry.kind !== "execute" || end.kind !== "executed") return undefined;
   for (const [at, { session, first, doneBelow }] of entry.runs.entries()) {
-    const history: SessionHistory = sessions.get(session) ?? { applied: new Map(), acknowledged: [] };
-    sessions.set(session, history);
+    const history: SessionHistory = sessions.getOrInsertComputed(session, () => ({
+      applied: new Map(),
+      acknowledged: [],
+    }));
     if (doneBelow > (history.acknowledged.at(-1)?.doneBelow ?? 0)) history.acknowledged.push({ index, doneBelow });
     const { ends, again } = end.runs[at]!;
     for (const [place, { kind }] of ends.entries()) {

@@ -167,8 +167,7 @@ export const askModel = (store: ModelStore, query: ModelQuery, limits: ModelLimi
 export const withoutKnownHash = (result: AnyResult, hashes: Map<number, number>): AnyResult => {
   // A lying replica may send anything.
   if (result?.kind !== "hash") return result;
-  if (!hashes.has(result.hashedRevision)) hashes.set(result.hashedRevision, result.hash);
-  return hashes.get(result.hashedRevision) === result.hash ? { ...result, hash: 0 } : result;
+  return hashes.getOrInsert(result.hashedRevision, result.hash) === result.hash ? { ...result, hash: 0 } : result;
 };
 
 /** Why the store cannot list the changes that a request asks for, or null. */

@@ -63,14 +63,8 @@ export interface TotalOrderCommitOptions {
 
 type Io = IO<TotalOrderCommitSpec>;
 
-const pollOf = (polls: Map<number, Poll>, transaction: number): Poll => {
-  let poll = polls.get(transaction);
-  if (poll === undefined) {
-    poll = { begun: false, opinion: null, cast: false, yes: [], decision: null };
-    polls.set(transaction, poll);
-  }
-  return poll;
-};
+const pollOf = (polls: Map<number, Poll>, transaction: number): Poll =>
+  polls.getOrInsertComputed(transaction, () => ({ begun: false, opinion: null, cast: false, yes: [], decision: null }));
 
 const cast = (io: Io, transaction: number, poll: Poll): void => {
   if (!poll.begun || poll.cast || poll.opinion === null) return;

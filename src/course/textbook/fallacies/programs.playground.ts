@@ -72,10 +72,8 @@ const withBug = (scenario: AnyScenario, isCareful: boolean, bug: string): AnySce
 const slowLink = (): NonNullable<PlaygroundRun["delayMs"]> => {
   // The delay of a message is asked for several times, but the message occupies the link only once.
   const arrivalsMs = new Map<EventId, number>();
-  return (_from, _to, { id, at }) => {
-    if (!arrivalsMs.has(id)) arrivalsMs.set(id, Math.max(at, ...arrivalsMs.values()) + 90);
-    return arrivalsMs.get(id)! - at;
-  };
+  return (_from, _to, { id, at }) =>
+    arrivalsMs.getOrInsertComputed(id, () => Math.max(at, ...arrivalsMs.values()) + 90) - at;
 };
 
 /** The service moves only when the student says so. */

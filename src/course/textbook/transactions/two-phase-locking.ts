@@ -34,8 +34,7 @@ const server = ({ waitDie, bug }: TwoPhaseLockingOptions): Module<ServerSpec<Sta
     s.held.filter((held) => held.client !== lock.client && conflicts(held, lock));
 
   const grant = (s: State, io: IO<ServerSpec<State>>, lock: Lock): void => {
-    const writes: Lists = s.writes.get(lock.client) ?? new Map();
-    s.writes.set(lock.client, writes);
+    const writes: Lists = s.writes.getOrInsertComputed(lock.client, () => new Map());
     s.held.push(lock);
     io.clients.send(lock.client, done(execute(lock, writes, s.lists.get(lock.key))));
     if (bug === "releases-read-locks-early") s.held = s.held.filter(({ kind }) => kind !== "read");

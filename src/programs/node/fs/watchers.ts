@@ -105,9 +105,9 @@ const watchFile: NodeFunction = (given, ...rest) => {
   const listener = rest.find((one) => typeof one === "function");
   if (listener === undefined) throw wrongType("listener", "function");
   const path = resolve(textOf(given));
-  const poller =
-    pollers().get(path) ?? newPoller(path, textOf(given), rest.find((one) => typeof one === "object") ?? {});
-  pollers().set(path, poller);
+  const poller = pollers().getOrInsertComputed(path, () =>
+    newPoller(path, textOf(given), rest.find((one) => typeof one === "object") ?? {}),
+  );
   return poller.on("change", listener);
 };
 

@@ -73,11 +73,7 @@ export class MemoryFiles implements Files {
   }
 
   async open(path: string): Promise<LogFile> {
-    let content = this.contents.get(path);
-    if (content === undefined) {
-      content = { bytes: new Uint8Array(0) };
-      this.contents.set(path, content);
-    }
+    const content = this.contents.getOrInsertComputed(path, () => ({ bytes: new Uint8Array(0) }));
     return new MemoryLogFile(this, content);
   }
 

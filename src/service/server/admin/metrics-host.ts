@@ -40,7 +40,6 @@ export class HostSeries implements Omit<HostObserver, "onDialFailed"> {
   }
 
   #seriesOf(peer: NodeId): PeerSeries {
-    if (!this.#peers.has(peer)) this.#peers.set(peer, { roundTrips: new Histogram(), sendFailures: 0 });
-    return this.#peers.get(peer)!;
+    return this.#peers.getOrInsertComputed(peer, () => ({ roundTrips: new Histogram(), sendFailures: 0 }));
   }
 }

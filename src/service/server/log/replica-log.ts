@@ -92,14 +92,13 @@ export class ReplicaLog {
   }
 
   #summaryOf(group: LogGroup): RepeatSummary<Event> {
-    let summary = this.#groups.get(group);
-    if (summary === undefined) {
-      summary = new RepeatSummary(passesMax[group], (event, repeats) => {
-        const untold = event.kind === "machine failed" && { untold: (repeats?.count ?? 1) - 1 };
-        this.#onEvent(repeats === undefined ? event : Object.assign({ repeats }, event, untold));
-      });
-      this.#groups.set(group, summary);
-    }
-    return summary;
+    return this.#groups.getOrInsertComputed(
+      group,
+      () =>
+        new RepeatSummary(passesMax[group], (event, repeats) => {
+          const untold = event.kind === "machine failed" && { untold: (repeats?.count ?? 1) - 1 };
+          this.#onEvent(repeats === undefined ? event : Object.assign({ repeats }, event, untold));
+        }),
+    );
   }
 }

@@ -90,8 +90,7 @@ export class ClientTrust {
 
   #chainOf(certificate: X509Certificate): readonly X509Certificate[] | null {
     const authorities = this.#authorities();
-    if (!this.#chains.has(authorities)) this.#chains.set(authorities, new WeakMap());
-    const chains = this.#chains.get(authorities)!;
+    const chains = this.#chains.getOrInsertComputed(authorities, () => new WeakMap());
     if (!chains.has(certificate)) {
       const issuer = issuerOf(certificate, authorities);
       chains.set(certificate, issuer === undefined ? null : [certificate, issuer]);

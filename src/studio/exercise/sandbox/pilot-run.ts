@@ -53,9 +53,9 @@ const restOf = (script: Script, past: readonly TraceEvent[]): Script => {
 };
 
 const arrivalsIn = (events: readonly TraceEvent[]): Past["arrivals"] => {
-  const arrivals = new Map<EventId, readonly number[]>();
+  const arrivals = new Map<EventId, number[]>();
   for (const { kind, cause, at } of events)
-    if (kind === "deliver") arrivals.set(cause!, [...(arrivals.get(cause!) ?? []), Math.round(at * microseconds)]);
+    if (kind === "deliver") arrivals.getOrInsert(cause!, []).push(Math.round(at * microseconds));
   return arrivals;
 };
 

@@ -34,8 +34,7 @@ export class ProgramOrder implements OrderConstraint {
     this.twin = new Int32Array(operations.length).fill(-1);
     for (let at = 0; at < operations.length; at++) {
       const { process } = operations[at]!;
-      if (!dense.has(process)) dense.set(process, chains.push([]) - 1);
-      const number = dense.get(process) as number;
+      const number = dense.getOrInsertComputed(process, () => chains.push([]) - 1) as number;
       const chain = chains[number]!;
       this.#process[at] = number;
       if (required[at] === 1) {

@@ -273,9 +273,7 @@ class Deliveries {
   }
 
   #fateOf(element: Element): Fate {
-    const fate = this.#fates.get(element) ?? { enqueues: [], deliveries: [] };
-    this.#fates.set(element, fate);
-    return fate;
+    return this.#fates.getOrInsertComputed(element, () => ({ enqueues: [], deliveries: [] }));
   }
 
   #culprit(at: number, what: string, involved: readonly number[]): Culprit {

@@ -104,8 +104,7 @@ export const readsFrom = (history: ReadWriteHistory, initial: unknown = null): R
   const accesses = known.map((at, number): Access => {
     const operation = order.operations[at]!;
     const { input, process } = operation;
-    const session = dense.get(process) ?? sessions.push([]) - 1;
-    dense.set(process, session);
+    const session = dense.getOrInsertComputed(process, () => sessions.push([]) - 1);
     const position = sessions[session]!.push(number) - 1;
     const isRead = isReadInput(input);
     const source = isRead ? writes.sourceOf(input, operation.output) : number;

@@ -204,8 +204,7 @@ class Replica {
       if (this.#has.has(next)) continue;
       this.#has.add(next);
       const { key, session, position } = this.#check.access(next);
-      const ofKey = this.#evidence.get(key) ?? [];
-      this.#evidence.set(key, ofKey);
+      const ofKey = this.#evidence.getOrInsert(key, []);
       ofKey.push({ write: next, implying: write, shownBy });
       const accesses = this.#check.from.sessions[session]!;
       for (let at = this.#scanned.get(session) ?? 0; at < position; at++) {
@@ -270,8 +269,7 @@ const checkReplicas = (
   if (knowledge.replicaOf !== undefined) {
     const replicas = new Map<string | number, Replica>();
     for (const { read, replica: name, isReturn } of replicaEndpoints(check, knowledge.replicaOf)) {
-      const replica = replicas.get(name) ?? new Replica(check, guarantee);
-      replicas.set(name, replica);
+      const replica = replicas.getOrInsertComputed(name, () => new Replica(check, guarantee));
       const { source } = check.access(read);
       if (!isReturn) replica.checkRead(read);
       else if (source !== initialWrite) replica.recordReturned(source, read);

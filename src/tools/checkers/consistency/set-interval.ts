@@ -127,12 +127,14 @@ class SetReads<V extends string | number> {
   }
 
   #elementOf(value: V, isInitial = false): Element<V> {
-    let element = this.#elements.get(value);
-    if (element === undefined) {
-      element = { value, isInitial, adds: [], removes: [], floor: start, shownBy: undefined };
-      this.#elements.set(value, element);
-    }
-    return element;
+    return this.#elements.getOrInsertComputed(value, () => ({
+      value,
+      isInitial,
+      adds: [],
+      removes: [],
+      floor: start,
+      shownBy: undefined,
+    }));
   }
 
   #raise(element: Element<V>, floor: number, shownBy: number | undefined): void {

@@ -71,8 +71,7 @@ export const recordsBy = <Kind extends CoordinationRecord["kind"], Key>(
   const groups = new Map<Key, RecordOf<Kind>[]>();
   for (const record of records.filter((one): one is RecordOf<Kind> => one.kind === kind)) {
     const key = keyOf(record);
-    if (!groups.has(key)) groups.set(key, []);
-    groups.get(key)!.push(record);
+    groups.getOrInsert(key, []).push(record);
   }
   return groups;
 };

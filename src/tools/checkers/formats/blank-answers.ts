@@ -77,9 +77,7 @@ export class BlankAnswers {
   }
 
   #usageOf(name: string, field: string): Usage {
-    if (!this.#usages.has(name)) this.#usages.set(name, new Map());
-    const usages = this.#usages.get(name)!;
-    if (!usages.has(field)) usages.set(field, { holdsAnswers: false, isNamedAnswer: false, blanks: [] });
-    return usages.get(field)!;
+    const usages = this.#usages.getOrInsertComputed(name, () => new Map());
+    return usages.getOrInsertComputed(field, () => ({ holdsAnswers: false, isNamedAnswer: false, blanks: [] }));
   }
 }

@@ -169,8 +169,7 @@ const usagesOf = (
   for (const [at, struct] of structs.entries()) {
     if (struct === undefined) continue;
     const { f, error, end } = records[at]!;
-    const usage = usages.get(f) ?? { set: new Set(), isDenied: false };
-    usages.set(f, usage);
+    const usage = usages.getOrInsertComputed(f, () => ({ set: new Set(), isDenied: false }));
     for (const field of structFields) if (!isZero(struct[field])) usage.set.add(field);
     const hasFailed = isZero(end) || !isZero(struct.unknown) || errorTextOf([error, struct.error]) !== undefined;
     usage.isDenied ||= struct.success === false && !hasFailed;

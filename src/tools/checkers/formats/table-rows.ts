@@ -76,8 +76,7 @@ class Spellings {
 
   add(cell: string, value: unknown): void {
     if (typeof value === "object" || this.notes.length > 0) return;
-    const first = this.#cells.get(value) ?? cell;
-    this.#cells.set(value, first);
+    const first = this.#cells.getOrInsert(value, cell);
     if (first !== cell)
       this.notes = [`the cells ${first} and ${cell} are read as the same value: to compare them as text, use JSON`];
   }

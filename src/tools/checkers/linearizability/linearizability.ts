@@ -114,11 +114,7 @@ const partsOf = <State, Input, Output>(
   const parts: Part<State, Input, Output>[] = [];
   const byKey: Parts = new Map();
   const byElement = new Map<string | number | undefined, Parts>();
-  const elementsOf = (key: string | number | undefined): Parts => {
-    const known = byElement.get(key) ?? new Map();
-    byElement.set(key, known);
-    return known;
-  };
+  const elementsOf = (key: string | number | undefined): Parts => byElement.getOrInsertComputed(key, () => new Map());
   for (let at = 0; at < operations.length; at++) {
     const { input } = operations[at]!;
     const key = keyOf?.(input);

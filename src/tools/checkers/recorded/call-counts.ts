@@ -49,9 +49,13 @@ export const errorCountsOf = ({ operations }: RecordedHistory): readonly ErrorCo
     if (error === undefined) continue;
     const text = error.slice(0, errorLengthMax).replace(/\s+/g, " ");
     const group = `${name} ${outcome} ${/^\d+$/.test(text) ? text : text.replace(/\d+/g, "0")}`;
-    const own = counts.get(group) ?? { function: name, text, outcome: countedAs[outcome], count: 0 };
+    const own = counts.getOrInsertComputed(group, () => ({
+      function: name,
+      text,
+      outcome: countedAs[outcome],
+      count: 0,
+    }));
     own.count++;
-    counts.set(group, own);
   }
   return [...counts.values()].sort((a, b) => b.count - a.count);
 };

@@ -66,8 +66,7 @@ const findDisagreement = (reads: readonly SourcedOperation[]): readonly SourcedO
   for (const read of reads) {
     const { record, output } = read;
     const text = contentText(Array.isArray(output) ? output.map(contentText).sort() : output);
-    const first = answers.get(questionOf(record)) ?? { text, read };
-    answers.set(questionOf(record), first);
+    const first = answers.getOrInsertComputed(questionOf(record), () => ({ text, read }));
     if (first.text !== text) return [first.read, read];
   }
   const whole = answers.get("")?.read;

@@ -29,9 +29,7 @@ class Logs extends Map<string, LogIndex> {
   }
 
   of(key: string): LogIndex {
-    const log = this.get(key) ?? new LogIndex(key, this.deadline);
-    this.set(key, log);
-    return log;
+    return this.getOrInsertComputed(key, () => new LogIndex(key, this.deadline));
   }
 }
 
@@ -54,8 +52,7 @@ const addPolls = (
   const consumers = new Map<number, Consumer>();
   for (const access of accesses) {
     const { operation, polled, requested } = access;
-    const consumer = consumers.get(operation.process) ?? newConsumer();
-    consumers.set(operation.process, consumer);
+    const consumer = consumers.getOrInsertComputed(operation.process, () => newConsumer());
     unanswered.add(access, consumer);
     consumer.begin(access);
     for (const record of polled) {

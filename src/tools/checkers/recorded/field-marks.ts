@@ -82,8 +82,7 @@ const usualOf = (texts: readonly string[]): string | undefined => {
 const byFunction = (operations: Operations): readonly Operations[] => {
   const groups = new Map<string | undefined, RecordedOperation[]>();
   for (const one of operations) {
-    if (!groups.has(one.name)) groups.set(one.name, []);
-    groups.get(one.name)!.push(one);
+    groups.getOrInsert(one.name, []).push(one);
   }
   return [...groups.values()];
 };

@@ -102,8 +102,7 @@ export class UnansweredPolls {
   add(access: LogAccess, consumer: Consumer): void {
     const { operation, polled } = access;
     const { process, thread = process, outcome, invokeEvent } = operation;
-    const receipts: Receipts = this.#receipts.get(thread) ?? new Map();
-    this.#receipts.set(thread, receipts);
+    const receipts: Receipts = this.#receipts.getOrInsertComputed(thread, () => new Map());
     if (outcome === "info" && hasPoll(access))
       this.#polls.push({ ...consumer.reachOf(operation), invokeEvent, receipts });
     for (const key of new Set(polled.map((record) => record.key))) listAt(receipts, key).push(operation);

@@ -55,8 +55,7 @@ export const floorsOf = (sends: readonly Observation[], offsets: Offsets): Floor
   let previous: Floor | undefined;
   for (const send of sends) {
     const { operation } = send;
-    const client = clients.get(operation.process) ?? { floor: undefined, pending: [] };
-    clients.set(operation.process, client);
+    const client = clients.getOrInsertComputed(operation.process, () => ({ floor: undefined, pending: [] }));
     const isPending = (other: Floor): boolean => other.operation.returnEvent! > operation.invokeEvent;
     for (const other of client.pending) if (!isPending(other)) client.floor = higher(client.floor, other);
     const floor = higher(client.floor, previous?.operation === operation ? previous : undefined);

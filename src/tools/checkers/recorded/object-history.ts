@@ -93,11 +93,7 @@ export const objectOperations = (
   const names = new KeyNames();
   const translations = new Map<string | undefined, Translate<unknown, unknown>>();
   for (const record of history.operations) {
-    let translate = translations.get(record.name);
-    if (translate === undefined) {
-      translate = translationOf(history, model, record);
-      translations.set(record.name, translate);
-    }
+    const translate = translations.getOrInsertComputed(record.name, () => translationOf(history, model, record));
     const call = new RecordedCall(record, model.isKeyed === true, names, history.clients?.get(record.process));
     const result = translated(history, model, translate, call);
     if (record.outcome === "fail") continue;

@@ -12,8 +12,7 @@ const writersIn = (transactions: Transactions): ReadonlyMap<Key, ReadonlyMap<unk
   for (const [at, { operations }] of transactions.entries())
     for (const { kind, key, value } of operations) {
       if (kind === "read") continue;
-      const ofKey = writers.get(key) ?? new Map<unknown, number[]>();
-      writers.set(key, ofKey);
+      const ofKey = writers.getOrInsertComputed(key, () => new Map<unknown, number[]>());
       listAt(ofKey, value).push(at);
     }
   return writers;

@@ -22,11 +22,11 @@ interface List {
 /** The reads and appends of each key. Returns `undefined` if an append of an indeterminate transaction was read. */
 const listsOf = (transactions: Transactions, initial: unknown): ReadonlyMap<Key, List> | undefined => {
   const lists = new Map<Key, List>();
-  const listOf = (key: Key): List => {
-    const list = lists.get(key) ?? { read: (initialOfKey(initial, key) ?? []) as readonly unknown[], appended: [] };
-    lists.set(key, list);
-    return list;
-  };
+  const listOf = (key: Key): List =>
+    lists.getOrInsertComputed(key, () => ({
+      read: (initialOfKey(initial, key) ?? []) as readonly unknown[],
+      appended: [],
+    }));
   for (const { status, operations } of transactions) {
     if (status !== "ok") continue;
     for (const { kind, key, value } of operations) {

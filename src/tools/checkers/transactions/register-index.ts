@@ -100,12 +100,7 @@ export class RegisterIndex {
   }
 
   #numberOf(name: Key): number {
-    let number = this.#keyNumbers.get(name);
-    if (number === undefined) {
-      number = this.keys.push({ name, writeOf: new Map() }) - 1;
-      this.#keyNumbers.set(name, number);
-    }
-    return number;
+    return this.#keyNumbers.getOrInsertComputed(name, () => this.keys.push({ name, writeOf: new Map() }) - 1);
   }
 
   #addWrites(transaction: number): void {
@@ -134,8 +129,12 @@ export class RegisterIndex {
     let write = this.#firstWriteOf(transaction);
     for (const operation of operations) {
       const key = this.#numberOf(operation.key);
-      const use = partial.get(key) ?? { read: [], readFirst: [], seen: undefined, write: noVersion };
-      partial.set(key, use);
+      const use = partial.getOrInsertComputed(key, () => ({
+        read: [],
+        readFirst: [],
+        seen: undefined,
+        write: noVersion,
+      }));
       if (operation.kind === "write") {
         use.seen = operation.value;
         use.write = write++;

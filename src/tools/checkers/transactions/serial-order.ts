@@ -159,8 +159,7 @@ class SerialOrder {
   }
 
   #hold(vertex: number, earlier: number): void {
-    const held = this.#held.get(earlier) ?? [];
-    this.#held.set(earlier, held);
+    const held = this.#held.getOrInsert(earlier, []);
     held.push(vertex);
   }
 
@@ -315,8 +314,7 @@ class SerialOrder {
 
   /** Adds a constraint and backtracks to just before `second` was placed. Returns the number of vertices undone. */
   learn({ first, second }: Constraint): number {
-    const constraints = this.#constraints.get(second) ?? [];
-    this.#constraints.set(second, constraints);
+    const constraints = this.#constraints.getOrInsert(second, []);
     constraints.push(first);
     const opposite = this.#constraints.get(first) ?? [];
     if (opposite.includes(second)) opposite.splice(opposite.indexOf(second), 1);

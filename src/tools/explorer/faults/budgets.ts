@@ -71,11 +71,7 @@ export class BudgetTable {
 
   /** The same budgets, with `node` recorded as the process that took the last step. */
   withLastProcess(left: number, node: NodeId): number {
-    let row = this.#withLastProcess.get(left);
-    if (row === undefined) {
-      row = [];
-      this.#withLastProcess.set(left, row);
-    }
+    const row = this.#withLastProcess.getOrInsert(left, []);
     row[node] ??= this.#of({ ...(this.#atoms.valueOf(left) as BudgetState), turn: node });
     return row[node];
   }

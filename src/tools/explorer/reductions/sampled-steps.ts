@@ -85,7 +85,7 @@ export class SampledSteps implements Prediction {
     for (const { states } of this.reach)
       for (const state of states) {
         const representative = reduction.of(state);
-        if (representative !== state) members.set(representative, [...(members.get(representative) ?? []), state]);
+        if (representative !== state) members.getOrInsert(representative, []).push(state);
       }
     reduction.undo();
     for (const [state, event] of met) {

@@ -188,8 +188,7 @@ export class Chronicle {
   }
 
   #rowsOf(flight: LiveFlight): { sent: number; end?: number } {
-    if (!this.#rows.has(flight)) this.#rows.set(flight, { sent: this.#row() });
-    return this.#rows.get(flight)!;
+    return this.#rows.getOrInsertComputed(flight, () => ({ sent: this.#row() }));
   }
 
   #end({ kind, cause, name }: TraceEvent): void {

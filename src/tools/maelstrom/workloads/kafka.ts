@@ -109,8 +109,7 @@ class Kafka implements Workload {
   /** Polls, commits what it received, and notes that in `seen`. */
   #poll(seen: Offsets): Call {
     const perform = async (client: Client): Promise<unknown> => {
-      const positions = this.#positions.get(client) ?? new Map();
-      this.#positions.set(client, positions);
+      const positions = this.#positions.getOrInsertComputed(client, () => new Map());
       const body = { type: "poll", offsets: toFields(positions) };
       const { msgs } = await client.request({ body, reply: { msgs: polledShape } });
       const highest: Offsets = new Map();

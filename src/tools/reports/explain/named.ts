@@ -22,7 +22,7 @@ export interface NamedValue {
 
 /** Matches a text only as a whole, so that `p1` is not found in `p10`, nor `4` in `14` or `4.5`. */
 const asWhole = (text: string, before: string): RegExp =>
-  new RegExp(`(?<!${before})${text.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&")}(?!\\w|\\.\\d)`, "g");
+  new RegExp(`(?<!${before})${RegExp.escape(text)}(?!\\w|\\.\\d)`, "g");
 
 const valuesMax = 12;
 

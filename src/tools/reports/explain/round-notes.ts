@@ -6,8 +6,7 @@ const groupsOf = <T>(items: readonly T[], keyOf: (item: T) => string): readonly 
   const groups = new Map<string, T[]>();
   for (const item of items) {
     const key = keyOf(item);
-    if (!groups.has(key)) groups.set(key, []);
-    groups.get(key)!.push(item);
+    groups.getOrInsert(key, []).push(item);
   }
   return [...groups];
 };

@@ -101,8 +101,7 @@ export class Remarks {
   }
 
   add(heading: string, key = "", item: string | null = key): void {
-    const items = this.#byHeading.get(heading) ?? new Map<string, string | null>();
-    this.#byHeading.set(heading, items);
+    const items = this.#byHeading.getOrInsertComputed(heading, () => new Map<string, string | null>());
     if (items.has(key) ? item === null : items.size < remarksMax) items.set(key, item);
   }
 

@@ -95,8 +95,7 @@ const groupsOf = (steps: readonly Step[], { keyOf, partsMax = steps.length }: Pa
   for (const step of steps) {
     const key = keyOf(step);
     if (key === undefined) continue;
-    if (!byKey.has(key)) byKey.set(key, []);
-    byKey.get(key)!.push(step);
+    byKey.getOrInsert(key, []).push(step);
   }
   const groups = [...byKey.values()].reverse();
   const size = Math.max(1, Math.ceil(groups.length / Math.max(1, partsMax)));

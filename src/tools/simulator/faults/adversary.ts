@@ -53,10 +53,9 @@ const completed = new WeakMap<Vocabulary, Vocabulary>();
 /** Gives each signature a proof, which is invalid until the adversary can obtain it. Every run needs the result. */
 const withProofs = (vocabulary: Vocabulary): Vocabulary => {
   const sign = (signer: NodeId, body: unknown): Signed<unknown> => ({ signer, body, proof: proofForged });
-  const entries =
-    completed.get(vocabulary) ?? vocabulary.map((entry) => ({ ...entry, body: mapSignatures(entry.body, sign) }));
-  completed.set(vocabulary, entries);
-  return entries;
+  return completed.getOrInsertComputed(vocabulary, () =>
+    vocabulary.map((entry) => ({ ...entry, body: mapSignatures(entry.body, sign) })),
+  );
 };
 
 /** The messages of a scenario's vocabulary. An entry without a channel yields one message for every channel. */

@@ -71,8 +71,5 @@ const measure = ({ scenario, setup, model, parameters, dials }: Prepared): Times
 const measured = new WeakMap<Prepared, Timescale>();
 
 /** Measures the timescale of a scenario on the first call, and caches it. */
-export const timescaleOf = (prepared: Prepared): Timescale => {
-  const timescale = measured.get(prepared) ?? measure(prepared);
-  measured.set(prepared, timescale);
-  return timescale;
-};
+export const timescaleOf = (prepared: Prepared): Timescale =>
+  measured.getOrInsertComputed(prepared, () => measure(prepared));

@@ -30,8 +30,8 @@ const entriesByModule = new WeakMap<ErasedModule, ReadonlyMap<object, readonly N
 export const entriesByHandler = (module: ErasedModule): ReadonlyMap<object, readonly NamedHandler[]> => {
   const known = entriesByModule.get(module);
   if (known !== undefined) return known;
-  const entries = new Map<object, readonly NamedHandler[]>();
-  for (const entry of handlersOf(module)) entries.set(entry.handler, [...(entries.get(entry.handler) ?? []), entry]);
+  const entries = new Map<object, NamedHandler[]>();
+  for (const entry of handlersOf(module)) entries.getOrInsert(entry.handler, []).push(entry);
   entriesByModule.set(module, entries);
   return entries;
 };

@@ -40,33 +40,10 @@ const alphabet = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789
 const prefix = "q1:";
 const damaged = "this replay string is damaged or truncated; copy all of it from the output of run";
 
-const toBase64 = (bytes: Uint8Array): string => {
-  let text = "";
-  for (let at = 0; at < bytes.length; at += 3) {
-    const word = (bytes[at]! << 16) | ((bytes[at + 1] ?? 0) << 8) | (bytes[at + 2] ?? 0);
-    const chars =
-      alphabet[word >> 18]! + alphabet[(word >> 12) & 63]! + alphabet[(word >> 6) & 63]! + alphabet[word & 63]!;
-    text += chars.slice(0, Math.min(4, bytes.length - at + 1));
-  }
-  return text;
-};
-
-const fromBase64 = (text: string): Uint8Array => {
-  const bytes = new Uint8Array(Math.floor((text.length * 3) / 4));
-  for (let at = 0; at < text.length; at += 4) {
-    let word = 0;
-    for (let digit = 0; digit < 4; digit++) {
-      const value = at + digit < text.length ? alphabet.indexOf(text[at + digit]!) : 0;
-      if (value < 0)
-        throw new UsageError(`a replay string contains only letters, digits, - and _, but found "${text[at + digit]}"`);
-      word = (word << 6) | value;
-    }
-    const to = (at / 4) * 3;
-    bytes[to] = word >> 16;
-    if (to + 1 < bytes.length) bytes[to + 1] = (word >> 8) & 255;
-    if (to + 2 < bytes.length) bytes[to + 2] = word & 255;
-  }
-  return bytes;
+const checkCharacters = (text: string): void => {
+  const wrong = /[^\w-]/.exec(text)?.[0];
+  if (wrong !== undefined)
+    throw new UsageError(`a replay string contains only letters, digits, - and _, but found "${wrong}"`);
 };
 
 const checksumLength = 4;
@@ -117,7 +94,7 @@ export const replayString = (replay: Replay): string => {
       : [source.path, source.crashesMax, source.lossesMax];
   const { network, nodes, timing } = model;
   const parts = [scenario, code, network, nodes, timing, parameters, source.kind, run, property, mutant];
-  const body = toBase64(encode([...parts, ...optionalParts(replay)]));
+  const body = encode([...parts, ...optionalParts(replay)]).toBase64({ alphabet: "base64url", omitPadding: true });
   return prefix + body + checksumOf(body);
 };
 
@@ -127,9 +104,9 @@ export const parseReplay = (text: string): Replay => {
     throw new UsageError(`a replay string starts with "${prefix}"; copy all of it from the output of run`);
   try {
     const coded = text.slice(prefix.length);
-    fromBase64(coded); // Reports an invalid character by name, which a checksum mismatch cannot.
+    checkCharacters(coded);
     const [scenario, code, network, nodes, timing, parameters, kind, run, property, mutant, order, faults] = decode(
-      fromBase64(stripChecksum(coded)),
+      Uint8Array.fromBase64(stripChecksum(coded), { alphabet: "base64url" }),
     ) as [
       string,
       string,

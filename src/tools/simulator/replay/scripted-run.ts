@@ -42,9 +42,12 @@ const scriptsOf = ({ steps, callers }: RecordedSteps, names: readonly string[]):
   for (const step of steps) {
     if (step.step !== "call") continue;
     const { client = step, call } = callers?.get(step) ?? {};
-    const script = scripts.get(client) ?? { node: names.indexOf(step.process), calls: [] as Call[], resumes: true };
+    const script = scripts.getOrInsertComputed(client, () => ({
+      node: names.indexOf(step.process),
+      calls: [] as Call[],
+      resumes: true,
+    }));
     script.calls.push({ ...call, request: step.request, args: step.args });
-    scripts.set(client, script);
   }
   return [...scripts.values()];
 };

@@ -50,8 +50,7 @@ export const faultBandsOf = (view: TraceView, positionOf: PositionOf, end: numbe
   for (const event of view.events) {
     for (const band of bandsAt(event, view)) {
       const key = `${band.node} ${band.text}`;
-      const rows = open.get(key) ?? [];
-      open.set(key, rows);
+      const rows = open.getOrInsert(key, []);
       const row = isEnd(event) ? rows.pop() : undefined;
       if (row !== undefined) bands[row] = { ...bands[row]!, until: positionOf(event.id) };
       if (isEnd(event)) continue;

@@ -12,11 +12,8 @@ const widths: readonly (readonly [RegExp, number])[] = [
 
 const knownWidths = new Map<string, number>();
 
-const shareOf = (character: string): number => {
-  if (!knownWidths.has(character))
-    knownWidths.set(character, widths.find(([kind]) => kind.test(character))?.[1] ?? 0.95);
-  return knownWidths.get(character)!;
-};
+const shareOf = (character: string): number =>
+  knownWidths.getOrInsertComputed(character, () => widths.find(([kind]) => kind.test(character))?.[1] ?? 0.95);
 
 export const widthOf = (text: string, size: number): number =>
   size * [...text].reduce((sum, character) => sum + shareOf(character), 0);

@@ -28,10 +28,8 @@ export const liesOf = ({ events }: TraceView): ReadonlySet<EventId> => {
 const known = new WeakMap<readonly TraceEvent[], ReadonlySet<EventId>>();
 
 /** Whether an event is the send, the delivery or the loss of a lie. */
-export const isLie = (event: TraceEvent, view: TraceView): boolean => {
-  if (!known.has(view.events)) known.set(view.events, liesOf(view));
-  return known.get(view.events)!.has((view.sendOf(event) ?? event).id);
-};
+export const isLie = (event: TraceEvent, view: TraceView): boolean =>
+  known.getOrInsertComputed(view.events, () => liesOf(view)).has((view.sendOf(event) ?? event).id);
 
 /** Names the twin that sends a message or has a timeout; empty for any other process. */
 export const twinPrefix = (event: TraceEvent, view: TraceView): string => {

@@ -27,6 +27,5 @@ const restoredIn = ({ events, indexOf }: TraceView): ReadonlySet<EventId> => {
  */
 export const isRestored = ({ id, cause = -1 }: TraceEvent, view: TraceView): boolean => {
   if (view.events[view.indexOf(cause)]?.kind !== "recover") return false;
-  if (!known.has(view.events)) known.set(view.events, restoredIn(view));
-  return known.get(view.events)!.has(id);
+  return known.getOrInsertComputed(view.events, () => restoredIn(view)).has(id);
 };

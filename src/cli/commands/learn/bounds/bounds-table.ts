@@ -39,9 +39,8 @@ const rowsOf = (
   for (const found of cells) {
     const { system, n, f } = found.cell;
     const key = `${system.scenario} ${f}`;
-    const known = rows.get(key) ?? { f, system, row: ns.map(() => undefined) };
+    const known = rows.getOrInsertComputed(key, () => ({ f, system, row: ns.map(() => undefined) }));
     known.row[ns.indexOf(n)] = found;
-    rows.set(key, known);
   }
   return [...rows.values()];
 };

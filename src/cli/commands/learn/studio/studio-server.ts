@@ -101,7 +101,7 @@ const answering = ({
   const contentOf = async (path: string): Promise<Content> => {
     const make = ofExercises.get(path.slice(1));
     if (make !== undefined) {
-      const body = await (made.get(path) ?? made.set(path, make()).get(path)!);
+      const body = await made.getOrInsertComputed(path, make);
       if (path === `/${framePath}`) return { type: "html", body, policy: `${framePolicy}; frame-ancestors 'self'` };
       return { type: path.endsWith(".js") ? "js" : "json", body };
     }

@@ -30,7 +30,7 @@ const unusedNotes = (flags: FlagValues): readonly string[] => {
   const groups = new Map<string, string[]>();
   for (const [name, { spelling }] of flags.unused) {
     const remark = remarks.find(([names]) => names.test(name))?.[1] ?? "";
-    groups.set(remark, [...(groups.get(remark) ?? []), spelling]);
+    groups.getOrInsert(remark, []).push(spelling);
   }
   return [...groups].map(([remark, spellings]) => `No counterpart: ${spellings.join(", ")}. ${remark}`.trimEnd());
 };

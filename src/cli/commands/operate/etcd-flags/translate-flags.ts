@@ -39,7 +39,7 @@ const peersOf = (flags: FlagValues, name: string): readonly (readonly [name: str
   for (const part of flags.text("initial-cluster")?.split(",") ?? [`${name}=${advertised.text}`]) {
     const [, member, url] = /^\s*([^=]+)=(.*)$/s.exec(part) ?? [];
     if (member === undefined) throw flags.wrong("initial-cluster", "a list of NAME=URL");
-    urls.set(member, [...(urls.get(member) ?? []), flags.url("initial-cluster", url!)]);
+    urls.getOrInsert(member, []).push(flags.url("initial-cluster", url!));
   }
   if (!urls.has(name)) throw flags.wrong("initial-cluster", `a list that includes this member's --name, "${name}"`);
   return [...urls.keys()].sort().map((member) => [member, firstOf(flags, "initial-cluster", urls.get(member)!)!]);

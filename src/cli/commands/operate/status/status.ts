@@ -136,7 +136,7 @@ const sizeText = (leader: NodeId | null, replicas: readonly Row[]): string | nul
 
 const versionText = (replicas: readonly Row[]): string | null => {
   const idsOf = new Map<string, NodeId[]>();
-  for (const { id, version } of replicas) if (version !== null) idsOf.set(version, [...(idsOf.get(version) ?? []), id]);
+  for (const { id, version } of replicas) if (version !== null) idsOf.getOrInsert(version, []).push(id);
   const parts = [...idsOf].map(([version, ids]) =>
     idsOf.size === 1 ? version : `${version} (${listed("replica", ids)})`,
   );

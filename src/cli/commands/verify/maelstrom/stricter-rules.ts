@@ -91,7 +91,7 @@ export const visibilityOf = (events: readonly HistoryEvent[]): { readonly [Of in
       if (acknowledged.length > 0) any.chances++;
       if (acknowledged.some((other) => other !== node)) remote.chances++;
     }
-    for (const [, key] of writes) acknowledgedAt.set(key, (acknowledgedAt.get(key) ?? new Set<string>()).add(node));
+    for (const [, key] of writes) acknowledgedAt.getOrInsertComputed(key, () => new Set<string>()).add(node);
   }
   return { any, remote };
 };

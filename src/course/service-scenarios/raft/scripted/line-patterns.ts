@@ -33,14 +33,11 @@ const patterns: { readonly [part: string]: string } = {
 
 const compiled = new Map<string, RegExp>();
 
-const patternOf = (form: string): RegExp => {
-  let pattern = compiled.get(form);
-  if (pattern === undefined) {
-    pattern = new RegExp(`^${form.replace(/\b[A-Z]+\b/g, (part) => patterns[part] ?? part)}$`);
-    compiled.set(form, pattern);
-  }
-  return pattern;
-};
+const patternOf = (form: string): RegExp =>
+  compiled.getOrInsertComputed(
+    form,
+    () => new RegExp(`^${form.replace(/\b[A-Z]+\b/g, (part) => patterns[part] ?? part)}$`),
+  );
 
 const nodeOf = (name: string | undefined): NodeId => (name === undefined ? -1 : Number(name.slice(1)) - 1);
 const nodesOf = (names: string | undefined): NodeId[] => (names === undefined ? [] : names.split(" ").map(nodeOf));

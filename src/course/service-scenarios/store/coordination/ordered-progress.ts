@@ -24,8 +24,7 @@ export const orderedProgress = (id: string): AnyProperty =>
         if (name === "left") feeds.delete(key);
         if (name !== "reply" && name !== "receive") return;
         const message = args[1] as ServiceMessage<StoreAnswer, StoreQuery, StoreResult>;
-        const feed: Feed = feeds.get(key) ?? new Map();
-        feeds.set(key, feed);
+        const feed: Feed = feeds.getOrInsertComputed(key, () => new Map());
         // Forget a query when it ends, because a retry may start it again from its first revision.
         if (message.kind === "unfollow") for (const call of message.ids) feed.delete(call);
         if (message.kind === "unfollowed") feed.delete(message.id);
@@ -35,8 +34,7 @@ export const orderedProgress = (id: string): AnyProperty =>
         if (message.kind !== "pushed") return;
         message.ids.forEach((call, place) => {
           const result = message.results[place]!;
-          const last = feed.get(call) ?? null;
-          feed.set(call, last);
+          const last = feed.getOrInsert(call, null);
           const [first] = result.kind === "changes" ? result.events : [];
           if (last === null || first === undefined) return;
           report.premise();

@@ -57,15 +57,14 @@ export const ballotsOf = ({ events }: Snapshot): readonly BallotRecord[] => {
     if (kind === "deliver") asked.set(node, m.kind);
     if (kind !== "send") continue;
     const ballot = ballotIn(m);
-    const record = records.get(ballot) ?? {
+    const record = records.getOrInsertComputed(ballot, () => ({
       ballot,
       value: undefined,
       promised: new Set(),
       accepted: new Set(),
       refusedPrepare: new Set(),
       refusedAccept: new Set(),
-    };
-    records.set(ballot, record);
+    }));
     if (m.kind === "accept") record.value = m.vote.value;
     if (m.kind === "promise") record.promised.add(node);
     if (m.kind === "refuse") record[asked.get(node) === "accept" ? "refusedAccept" : "refusedPrepare"].add(node);

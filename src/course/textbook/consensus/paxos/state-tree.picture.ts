@@ -26,7 +26,7 @@ const runOf = (path: string): Progress => {
     const timeout = hasAsked ? [] : [fires(from, "proposer.retry")];
     return makeMoves(before, [...timeout, allArrive({ from }), allArrive({ to: [A, B] })]);
   };
-  return runs.get(path) ?? runs.set(path, run()).get(path)!;
+  return runs.getOrInsertComputed(path, run);
 };
 
 const chosenAt = (path: string): string | undefined => chosenValues(runOf(path).run.snapshot)[0];

@@ -8,9 +8,7 @@ import type { CompilerCalls } from "./messages.ts";
 declare const packedEsbuild: string;
 
 const start = async (): Promise<void> => {
-  const text = atob(packedEsbuild);
-  const bytes = new Uint8Array(text.length);
-  for (let at = 0; at < text.length; at++) bytes[at] = text.charCodeAt(at);
+  const bytes = Uint8Array.fromBase64(packedEsbuild);
   const stream = new Blob([bytes]).stream().pipeThrough(new DecompressionStream("deflate"));
   const response = new Response(stream, { headers: { "Content-Type": "application/wasm" } });
   await initialize({ wasmModule: await WebAssembly.compileStreaming(response), worker: false });

@@ -42,9 +42,13 @@ export class TransferPool {
     this.#members = members.filter((at) => problem.moves[at]!.amount > 0);
     for (const at of this.#members) {
       const move = problem.moves[at]!;
-      const kind = this.#kinds.get(keyOf(move)) ?? { ...move, members: [], used: 0, isExcluded: false };
+      const kind = this.#kinds.getOrInsertComputed(keyOf(move), () => ({
+        ...move,
+        members: [],
+        used: 0,
+        isExcluded: false,
+      }));
       kind.members.push(at);
-      this.#kinds.set(keyOf(move), kind);
       this.#kindOf.set(at, kind);
     }
   }

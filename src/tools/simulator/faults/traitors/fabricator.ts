@@ -279,9 +279,9 @@ export class Fabricator {
 
   /** Draws a decision once for each `subject`, and keeps it for the whole run. Alternative 0 is the honest one. */
   #tactic(subject: string, alternatives: number): number {
-    const value = this.#tactics.get(subject) ?? this.#choices.below("tactic", this.#self, idOf(subject), alternatives);
-    this.#tactics.set(subject, value);
-    return value;
+    return this.#tactics.getOrInsertComputed(subject, () =>
+      this.#choices.below("tactic", this.#self, idOf(subject), alternatives),
+    );
   }
 
   /**

@@ -131,10 +131,10 @@ export class Twins implements Machine {
   #isConnected(twin: number, peer: NodeId): boolean {
     const { choices, self } = this.#site;
     const period = Math.floor(this.#received / this.#periodLength);
-    const connection =
-      this.#connections.get(peer) ??
-      connections[choices.below("side of a twin", (self << 10) + peer, period, connections.length)]!;
-    this.#connections.set(peer, connection);
+    const connection = this.#connections.getOrInsertComputed(
+      peer,
+      () => connections[choices.below("side of a twin", (self << 10) + peer, period, connections.length)]!,
+    );
     return (connection & (1 << twin)) !== 0;
   }
 

@@ -29,7 +29,7 @@ const sortedSets = (text: string): string =>
 export const describes = (text: string, state: unknown): boolean => {
   const whole = wholeText(state);
   if (!text.includes("…")) return sortedSets(text) === sortedSets(whole);
-  const parts = text.split("…").map((part) => part.replace(/[$()*+.?[\\\]^{|}]/g, "\\$&"));
+  const parts = text.split("…").map((part) => RegExp.escape(part));
   return new RegExp(`^${parts.join(".*")}$`, "s").test(whole);
 };
 

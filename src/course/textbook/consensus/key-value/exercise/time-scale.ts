@@ -38,8 +38,6 @@ const knownScales = new WeakMap<object, Map<number, number>>();
  * a client.
  */
 export const timeScaleOf = (stacks: object, processes: Setup["processes"]): number => {
-  const scales = knownScales.get(stacks) ?? new Map<number, number>();
-  knownScales.set(stacks, scales);
-  if (!scales.has(processes.length)) scales.set(processes.length, measuredScale(processes));
-  return scales.get(processes.length)!;
+  const scales = knownScales.getOrInsertComputed(stacks, () => new Map<number, number>());
+  return scales.getOrInsertComputed(processes.length, () => measuredScale(processes));
 };

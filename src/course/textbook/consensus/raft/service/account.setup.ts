@@ -37,8 +37,7 @@ const executedOnce: AnyProperty = property<{ readonly indexes: Map<string, numbe
   on({ indexes }, { kind, name, args, event }, report) {
     if (kind !== "indication" || name !== "executed") return;
     const [index, { client, number }] = args as readonly [number, Payment];
-    const first = indexes.get(`${client} ${number}`) ?? index;
-    indexes.set(`${client} ${number}`, first);
+    const first = indexes.getOrInsert(`${client} ${number}`, index);
     report.premise();
     if (first !== index) report.violated(`one payment is executed at the indexes ${first} and ${index}`, event);
   },

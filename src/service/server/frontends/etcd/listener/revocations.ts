@@ -46,8 +46,8 @@ export class Revocations {
     try {
       const bytes = await readFile(this.#file);
       if (this.#bytes?.equals(bytes) === true) return;
-      const revoked = new Map<bigint, readonly string[]>();
-      for (const { serial, issuer } of revokedIn(bytes)) revoked.set(serial, [...(revoked.get(serial) ?? []), issuer]);
+      const revoked = new Map<bigint, string[]>();
+      for (const { serial, issuer } of revokedIn(bytes)) revoked.getOrInsert(serial, []).push(issuer);
       this.#revoked = revoked;
       this.#bytes = bytes;
     } catch (cause) {
