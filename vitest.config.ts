@@ -24,6 +24,8 @@ const workers = {
     // Simulations create much short-lived garbage.
     "--min-semi-space-size=32",
     "--max-semi-space-size=32",
+    // Most functions run only briefly. Optimizing them as early as usual takes more time than it saves.
+    "--invocation-count-for-turbofan=60000",
     "--enable-source-maps",
     "--import",
     new URL("test/support/native-typescript.mjs", import.meta.url).href,
@@ -34,6 +36,8 @@ const workers = {
 
 const withProcesses = {
   ...workers,
+  // The many short processes share their compiled code.
+  env: { NODE_COMPILE_CACHE: fileURLToPath(new URL(".cache/compiled", import.meta.url)) },
   hookTimeout: 600_000,
   expect: { poll: { timeout: 120_000 } },
 } satisfies TestProjectInlineConfiguration["test"];
@@ -68,9 +72,8 @@ export default defineConfig({
           ...withProcesses,
           name: "commands",
           include: filesOf("commands"),
-          // The many short processes share their compiled code.
           env: {
-            NODE_COMPILE_CACHE: fileURLToPath(new URL(".cache/compiled", import.meta.url)),
+            ...withProcesses.env,
             // Keeps the short names of the tests' runs from pushing out those of the user.
             XDG_CACHE_HOME: fileURLToPath(new URL(".cache/user", import.meta.url)),
           },

@@ -3,9 +3,15 @@ import { tests } from "./tests.mjs";
 
 export const studio = {
   // The course in a browser
-  "studio: every lesson": {
+  // The core checks every lesson in Node. In the browser it opens three of different kinds, and the others rotate.
+  "studio: the page of a lesson": {
     sources: ["src/studio/lesson/", "src/tools/lesson-engine/draw/"],
-    works: "test/web/lessons.test.ts: shows each step of",
+    works: tests(
+      "test/web/lessons.test.ts",
+      "shows each step of why-distribute",
+      "shows each step of linearizability",
+      "shows each step of raft-log",
+    ),
     refuses: "test/web/lessons.test.ts: the wrong link",
   },
   "studio: questions and pictures": {
