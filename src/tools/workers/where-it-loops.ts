@@ -59,7 +59,7 @@ export const whereItLoops = async (threadId: number): Promise<string | undefined
         session.post("NodeWorker.sendMessageToWorker", { sessionId, message });
       };
       session.on("NodeWorker.attachedToWorker", ({ params: { sessionId, workerInfo } }) => {
-        // Leave all other threads alone. An idle one, such as that of Node's module hooks, would pause only at its next
+        // Leave all other threads alone. An idle one, such as esbuild's, would pause only at its next
         // statement, when nobody is left to resume it.
         if (Number(/worker (\d+)/i.exec(workerInfo.title)?.[1]) !== threadId) return;
         tell(sessionId, "Debugger.enable");
