@@ -10,7 +10,7 @@ const weaknessesWith = (changes: Record<number, object>, voters = [0, 1, 2]) => 
     term: 3,
     commit: 90_000,
     applied: 100,
-    unreached: [],
+    unreached: [] as ReplicaReport["unreached"],
     configuration: configurationOf(voters),
   };
   const answers = [0, 1, 2].map((member) => ({ member, ...healthy, ...changes[member] }) as ReplicaReport);
