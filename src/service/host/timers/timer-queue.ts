@@ -1,10 +1,13 @@
 import type { Delay, TimerBox } from "../../../model/index.ts";
+import { popHeap, pushHeap } from "../../../model/plain/heap.ts";
 import { systemTimers, type TimerSource } from "./timer-source.ts";
 
 interface Entry {
   readonly dueMs: number;
   readonly box: TimerBox;
 }
+
+const isEarlier = (one: Entry, other: Entry): boolean => one.dueMs < other.dueMs;
 
 const millisecondsOf = (delay: Delay): number =>
   typeof delay === "number" ? delay : delay.from + Math.random() * (delay.to - delay.from);
@@ -69,7 +72,7 @@ export class TimerQueue {
       first !== undefined && first.dueMs <= now && !this.#stopped;
       first = this.#heap[0]
     ) {
-      this.#pop();
+      popHeap(this.#heap, isEarlier);
       const { box } = first;
       if (this.#entries.get(box) !== first.dueMs) continue;
       this.#entries.delete(box);
@@ -86,31 +89,6 @@ export class TimerQueue {
 
   #push(entry: Entry): void {
     this.#entries.set(entry.box, entry.dueMs);
-    const heap = this.#heap;
-    let at = heap.length;
-    heap.push(entry);
-    while (at > 0) {
-      const above = (at - 1) >> 1;
-      if (heap[above]!.dueMs <= entry.dueMs) break;
-      heap[at] = heap[above]!;
-      at = above;
-    }
-    heap[at] = entry;
-  }
-
-  #pop(): void {
-    const heap = this.#heap;
-    const last = heap.pop()!;
-    if (heap.length === 0) return;
-    let at = 0;
-    for (;;) {
-      let below = 2 * at + 1;
-      if (below >= heap.length) break;
-      if (below + 1 < heap.length && heap[below + 1]!.dueMs < heap[below]!.dueMs) below++;
-      if (last.dueMs <= heap[below]!.dueMs) break;
-      heap[at] = heap[below]!;
-      at = below;
-    }
-    heap[at] = last;
+    pushHeap(this.#heap, entry, isEarlier);
   }
 }

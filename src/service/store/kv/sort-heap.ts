@@ -1,3 +1,4 @@
+import { popHeap, pushHeap, replaceFirst } from "../../../model/plain/heap.ts";
 import { isExhausted, type Meter } from "../../replication/apply/work.ts";
 import type { Cell } from "../backend/cell.ts";
 import type { ValueSource } from "../backend/value-files.ts";
@@ -71,25 +72,11 @@ const precedes = ({ by, descending }: SortHeap, one: Row, other: Row, sorter: So
   return one.key < other.key;
 };
 
-const insert = (heap: SortHeap, row: Row, sorter: Sorter): void => {
-  const { rows } = heap;
-  let at = rows.length;
-  for (; at > 0 && precedes(heap, rows[(at - 1) >> 1]!, row, sorter); at = (at - 1) >> 1)
-    rows[at] = rows[(at - 1) >> 1]!;
-  rows[at] = row;
-};
-
-const replaceRoot = (heap: SortHeap, row: Row, sorter: Sorter): void => {
-  const { rows } = heap;
-  let at = 0;
-  for (let child = 1; child < rows.length; child = 2 * at + 1) {
-    if (child + 1 < rows.length && precedes(heap, rows[child]!, rows[child + 1]!, sorter)) child++;
-    if (!precedes(heap, row, rows[child]!, sorter)) break;
-    rows[at] = rows[child]!;
-    at = child;
-  }
-  rows[at] = row;
-};
+/** The order of the heap, whose root sorts last. */
+const lastFirst =
+  (heap: SortHeap, sorter: Sorter) =>
+  (one: Row, other: Row): boolean =>
+    precedes(heap, other, one, sorter);
 
 /**
  * Offers a key to the heap. The key is skipped if an earlier pass has already returned it. If the heap is full, the key
@@ -99,19 +86,16 @@ export const pushKey = (heap: SortHeap, key: Bytes, cell: Cell, sorter: Sorter):
   const { rows, lastReturned } = heap;
   const row = rowOf(heap, key, cell, sorter);
   if (lastReturned !== null && !precedes(heap, lastReturned, row, sorter)) return;
-  if (rows.length < heap.rowsMax) return insert(heap, row, sorter);
+  if (rows.length < heap.rowsMax) return pushHeap(rows, row, lastFirst(heap, sorter));
   heap.hasOverflowed = true;
-  if (precedes(heap, row, rows[0]!, sorter)) replaceRoot(heap, row, sorter);
+  if (precedes(heap, row, rows[0]!, sorter)) replaceFirst(rows, row, lastFirst(heap, sorter));
 };
 
 /** Sorts the keys of this pass until the meter is exhausted. Returns whether all are sorted. */
 export const sortKeys = (heap: SortHeap, sorter: Sorter): boolean => {
   const { rows, sorted } = heap;
-  while (rows.length > 0 && !isExhausted(sorter.meter)) {
-    sorted.push(rows[0]!);
-    const last = rows.pop()!;
-    if (rows.length > 0) replaceRoot(heap, last, sorter);
-  }
+  const order = lastFirst(heap, sorter);
+  while (rows.length > 0 && !isExhausted(sorter.meter)) sorted.push(popHeap(rows, order));
   return rows.length === 0;
 };
 
