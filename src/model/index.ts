@@ -14,7 +14,6 @@ export type { Instance, TimerBox } from "./runtime/instance.ts";
 export { timerBox } from "./runtime/instance-timers.ts";
 export * from "./runtime/node-host.ts";
 export * from "./runtime/node-machine.ts";
-export type { NodeOptions } from "./runtime/node-options.ts";
 export * from "./runtime/output.ts";
 export * from "./runtime/program.ts";
 export * from "./runtime/storage.ts";

@@ -289,13 +289,12 @@ export const tools = {
   // Checkers
   "checkers: properties of runs": {
     sources: ["src/tools/checkers/"],
-    works: ["src/tools/checkers/properties/verdict.test.ts", "src/tools/checkers/properties/availability.test.ts"],
+    works: ["src/tools/checkers/properties/own-property.test.ts"],
     refuses: [
       "src/tools/checkers/properties/invariant.test.ts: a violated invariant quotes its text",
       "src/tools/simulator/engine/invariant-checks.test.ts",
       "src/tools/explorer/states/initial-states.test.ts",
       "src/model/runtime/refuse-promise.test.ts",
-      "src/tools/checkers/properties/convergence.test.ts: is violated if a replica changes state",
     ],
   },
   "checkers: linearizability": {

@@ -91,9 +91,6 @@ export const seeded = (seed: number): Choices => {
   };
 };
 
-/** A seed for a part of a run (a mutant, a shard), independent of its parent's draws. */
-export const derivedSeed = (seed: number, part: string): number => mix(seed | 0, nameSeed(part), 1, 2);
-
 const keyOf = (name: string, which: number, count: number): string => `${name}/${which}/${count}`;
 
 /** Takes the harmless alternative of every decision: a run without faults. */

@@ -31,4 +31,3 @@ export { PlainDataError } from "./error.ts";
 export { freeze } from "./freeze.ts";
 export { hashPlain, hashPlain53, hashText, hashWord, toHex, toHex53 } from "./hash.ts";
 export { refusalOf } from "./refusal.ts";
-export { readUtf8 } from "./utf8.ts";

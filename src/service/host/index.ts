@@ -1,7 +1,6 @@
 export type { Address } from "./address.ts";
 export * from "./bare/bare-host.ts";
-export { FrameLog, StorageError } from "./bare/frame-log.ts";
-export { PeerLinks } from "./bare/peer-links.ts";
+export { StorageError } from "./bare/frame-log.ts";
 export * from "./errors.ts";
 export type { Files, LogFile } from "./files/files.ts";
 export { type HoldingOptions, holdingFiles } from "./files/holding-files.ts";

@@ -1,5 +1,4 @@
 export type { AccessRefusal, Principal } from "./access-control.ts";
-export type { Answered, HostedMachine, HostRules, MachineHostOptions } from "./apply/host-options.ts";
 export * from "./apply/machine-host.ts";
 export { type SnapshotChunk, SnapshotVersionError } from "./apply/service-snapshot.ts";
 export type { BackupStep } from "./backup-step.ts";

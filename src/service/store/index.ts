@@ -1,8 +1,5 @@
-export type { Sums } from "./backend/sums.ts";
-export type { TreeNode } from "./backend/tree-node.ts";
 export * from "./kv/bytes.ts";
 export * from "./kv/key-value-machine.ts";
 export type { KeyValueState } from "./kv/key-value-state.ts";
 export * from "./kv/key-value-types.ts";
 export * from "./leases/coordination-types.ts";
-export type { LeafValues } from "./snapshots/key-chunks.ts";

@@ -16,7 +16,6 @@
 export { explore } from "./explore.ts";
 export type { ExploreOptions, ReductionEffort } from "./explore-options.ts";
 export { decideLiveness } from "./liveness/liveness.ts";
-export type { LivenessFinding } from "./liveness/liveness-finding.ts";
 export { type ReachOptions, type ReachResult, reach, type StageReport } from "./reach.ts";
 export type { ReductionReport } from "./reductions/reduction.ts";
 export { abdReference } from "./reference/abd.ts";

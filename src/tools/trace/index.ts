@@ -6,7 +6,7 @@ export * from "./export/export-perfetto.ts";
 export * from "./export/export-shiviz.ts";
 export * from "./export/export-svg.ts";
 export * from "./export/export-text.ts";
-export { fromJson, type Json, toJson } from "./file/plain-json.ts";
+export { fromJson, toJson } from "./file/plain-json.ts";
 export * from "./file/trace-error.ts";
 export * from "./file/trace-file.ts";
 export { traceKinds } from "./file/trace-record.ts";
@@ -14,11 +14,7 @@ export { SVG_EVENTS_MAX, type SvgOptions } from "./svg/selection.ts";
 export { type DiagramOptions, drawDiagram } from "./text/diagram.ts";
 export {
   type Causality,
-  type ChainLink,
   causalityOf,
-  causalSlice,
-  chainText,
-  VECTOR_ENTRIES_MAX,
 } from "./view/causality.ts";
 export * from "./view/counted-events.ts";
 export { kindsDrawn } from "./view/diagram-kinds.ts";

@@ -37,7 +37,7 @@ export interface DoubleEchoRules {
 }
 
 /** The textbook rules. */
-export const doubleEchoRules: DoubleEchoRules = {
+const doubleEchoRules: DoubleEchoRules = {
   counts: (voices, from) => voices.every((voice) => voice.from !== from),
   isReady: (echoes, readies, n, f) => 2 * echoes > n + f || readies > f,
   delivers: (_echoes, readies, _n, f) => readies > 2 * f,

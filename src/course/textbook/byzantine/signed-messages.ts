@@ -37,7 +37,7 @@ export interface SignedMessagesRules {
 }
 
 /** The rules of the paper. */
-export const signedMessagesRules: SignedMessagesRules = { believes: (genuine) => genuine };
+const signedMessagesRules: SignedMessagesRules = { believes: (genuine) => genuine };
 
 const signersOf = <V>({ signatures }: SignedOrder<V>): readonly NodeId[] => signatures.map(({ signer }) => signer);
 

@@ -51,7 +51,7 @@ export interface TotalOrderCommitRules {
 }
 
 /** The rules of the correct protocol. */
-export const totalOrderCommitRules: TotalOrderCommitRules = { abortsAtOnce: () => false };
+const totalOrderCommitRules: TotalOrderCommitRules = { abortsAtOnce: () => false };
 
 /** Options of commit over total order. */
 export interface TotalOrderCommitOptions {

@@ -35,7 +35,7 @@ export interface CoordinatorRules {
 }
 
 /** The rules of the correct coordinator. */
-export const coordinatorRules: CoordinatorRules = {
+const coordinatorRules: CoordinatorRules = {
   tellsEarly: () => false,
   endsVote: () => true,
   presumes: () => "abort",

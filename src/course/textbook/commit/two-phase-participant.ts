@@ -49,7 +49,7 @@ export interface ParticipantRules {
 }
 
 /** The rules of the correct participant. */
-export const participantRules: ParticipantRules = {
+const participantRules: ParticipantRules = {
   mayAbortAlone: (phase) => phase === "init",
   logsVote: () => true,
   votesEarly: () => false,

@@ -9,7 +9,7 @@ export interface ExcludeOnTimeoutRules {
 }
 
 /** The textbook rule. */
-export const excludeOnTimeoutRules: ExcludeOnTimeoutRules = { accuses: (heardOf) => !heardOf };
+const excludeOnTimeoutRules: ExcludeOnTimeoutRules = { accuses: (heardOf) => !heardOf };
 
 /** Options of a detector with a fixed timeout. */
 export interface ExcludeOnTimeoutOptions {

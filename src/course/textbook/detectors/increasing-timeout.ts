@@ -9,7 +9,7 @@ export interface IncreasingTimeoutRules {
 }
 
 /** The textbook rule: a timeout that keeps growing eventually exceeds every bound, even an unknown one. */
-export const increasingTimeoutRules: IncreasingTimeoutRules = { raised: (delayMs, stepMs) => delayMs + stepMs };
+const increasingTimeoutRules: IncreasingTimeoutRules = { raised: (delayMs, stepMs) => delayMs + stepMs };
 
 /** Options of a detector with a growing timeout. */
 export interface IncreasingTimeoutOptions {

@@ -33,7 +33,7 @@ export type FiniteProtocolFailure =
   | { readonly kind: "disagrees without a loss" | "never attacks" | "attacks unasked"; readonly play: Play };
 
 /** Maximum number of plays to enumerate: those of twenty messengers. */
-export const playsMax = 1_048_576;
+const playsMax = 1_048_576;
 const roundsMax = 10_000;
 
 /** Runs a protocol. `isCaught` is called for each messenger that leaves. */

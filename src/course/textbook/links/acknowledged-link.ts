@@ -26,7 +26,7 @@ export interface AcknowledgedLinkRules extends PerfectLinkRules {
 }
 
 /** The rules of the correct link. */
-export const acknowledgedLinkRules: AcknowledgedLinkRules = { ...perfectLinkRules, givesUp: () => false };
+const acknowledgedLinkRules: AcknowledgedLinkRules = { ...perfectLinkRules, givesUp: () => false };
 
 /** Timing options of an acknowledged link. */
 export interface AcknowledgedLinkOptions {

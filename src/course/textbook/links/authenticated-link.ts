@@ -27,7 +27,7 @@ export interface AuthenticatedLinkRules {
 }
 
 /** The textbook rules. */
-export const authenticatedLinkRules: AuthenticatedLinkRules = {
+const authenticatedLinkRules: AuthenticatedLinkRules = {
   isMadeBy: (isValid, signer, sender) => isValid && signer === sender,
   isFor: (to, self) => to === self,
   isNew: (delivered, sequence) => !hasNumber(delivered, sequence),

@@ -17,7 +17,7 @@ export interface ResumingLinkRules {
 }
 
 /** The rules of the correct link. */
-export const resumingLinkRules: ResumingLinkRules = { resumes: () => true };
+const resumingLinkRules: ResumingLinkRules = { resumes: () => true };
 
 interface Peer<M> {
   sent: number;

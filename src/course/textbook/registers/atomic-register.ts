@@ -18,7 +18,7 @@ export interface AtomicRegisterRules {
 }
 
 /** The rules of the correct register, for multiple writers and for processes that recover. */
-export const atomicRegisterRules: AtomicRegisterRules = {
+const atomicRegisterRules: AtomicRegisterRules = {
   consults: () => true,
   next: ({ counter }, self) => ({ counter: counter + 1, writer: self }),
   isLater,

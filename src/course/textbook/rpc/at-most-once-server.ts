@@ -18,7 +18,7 @@ export interface AtMostOnceServerRules extends DeduplicationRules {
 }
 
 /** A table in memory suffices, because requests to earlier incarnations are rejected. */
-export const atMostOnceServerRules: AtMostOnceServerRules = {
+const atMostOnceServerRules: AtMostOnceServerRules = {
   ...deduplicationRules,
   isMeant: (binding, incarnation) => binding === incarnation,
 };

@@ -1,4 +1,3 @@
-import type { DeadlineRules } from "./deadline.ts";
 import type { Invocation } from "./service.ts";
 
 /**
@@ -19,8 +18,3 @@ export type AtMostOnceMessage =
       readonly invocation: Invocation;
     }
   | { readonly kind: "reply"; readonly call: number; readonly incarnation: number; readonly answer: unknown };
-
-/** Rules that both sides must share. */
-export interface AtMostOnceRules {
-  readonly deadlines: DeadlineRules;
-}

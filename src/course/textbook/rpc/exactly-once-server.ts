@@ -18,7 +18,7 @@ export interface ExactlyOnceRules extends DeduplicationRules {
 }
 
 /** An effect and the record of its request form one log entry, and no reply is sent before it is durable. */
-export const exactlyOnceRules: ExactlyOnceRules = {
+const exactlyOnceRules: ExactlyOnceRules = {
   ...deduplicationRules,
   restoresAnswers: () => true,
   reply: (_early, send) => send(),

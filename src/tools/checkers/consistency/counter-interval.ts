@@ -1,17 +1,11 @@
-import { Deadline } from "../deadline.ts";
+import type { Deadline } from "../deadline.ts";
 import { type Decimal, fromUnits, placesMaxOf, unitsOf } from "../decimals.ts";
 import { type EndpointOrder, endpointOrder, never } from "../endpoint-order.ts";
 import type { History, Operation } from "../history.ts";
 import { processText } from "../process-text.ts";
-import type { CounterInput, ExactCounterInput } from "../specifications/collection-operations.ts";
-import { type IntervalOptions, type IntervalVerdict, noViolation } from "./interval-verdict.ts";
+import type { ExactCounterInput } from "../specifications/collection-operations.ts";
+import { type IntervalVerdict, noViolation } from "./interval-verdict.ts";
 import { SubsetSums } from "./subset-sums.ts";
-
-/** Options of `checkCounterInterval`. */
-export interface CounterIntervalOptions extends IntervalOptions<CounterInput, number> {
-  /** The initial value of the counter. Default: 0. */
-  readonly initial?: number;
-}
 
 export type CounterOperation = Operation<ExactCounterInput, Decimal>;
 
@@ -179,7 +173,11 @@ class Additions {
   }
 }
 
-/** `checkCounterInterval` for exact decimals. */
+/**
+ * Checks that each read of a counter is a possible sum. An addition acknowledged before the read was invoked must
+ * count, unless `isSettled` lets that read be stale. Any other addition invoked before the read completed may count,
+ * including an indeterminate one. This is much weaker than linearizability, and suits eventually consistent counters.
+ */
 export const checkCounterSums = (
   history: History<ExactCounterInput, Decimal>,
   initial: Decimal,
@@ -208,20 +206,3 @@ export const checkCounterSums = (
   }
   return reason === undefined ? noViolation(exercised) : { verdict: "unknown", exercised, reason };
 };
-
-/**
- * Checks that each read of a counter is a possible sum. An addition acknowledged before the read was invoked must
- * count. Any other addition invoked before the read completed may count, including an indeterminate one. This is much
- * weaker than linearizability, and suits eventually consistent counters.
- */
-export const checkCounterInterval = (
-  history: History<CounterInput, number>,
-  { initial = 0, isSettled = () => true }: CounterIntervalOptions = {},
-): IntervalVerdict<CounterInput, number> =>
-  // The casts are safe, because the check returns the operations that it was given.
-  checkCounterSums(
-    history,
-    initial,
-    isSettled as (read: CounterOperation) => boolean,
-    new Deadline(),
-  ) as IntervalVerdict<CounterInput, number>;

@@ -16,16 +16,6 @@ export type IntervalVerdict<Input, Output> =
     }
   | { readonly verdict: "unknown"; readonly exercised: number; readonly reason: string };
 
-/** Options common to the interval checks. */
-export interface IntervalOptions<Input, Output> {
-  /**
-   * Whether a read must reflect every update acknowledged before its invocation. Default: true for all reads. For an
-   * eventually consistent type, return true only for reads after convergence. Other reads may be stale, but must not
-   * reflect updates that were never invoked.
-   */
-  isSettled?(read: Operation<Input, Output>): boolean;
-}
-
 export const noViolation = <Input, Output>(exercised: number): IntervalVerdict<Input, Output> =>
   exercised > 0
     ? { verdict: "holds", exercised }

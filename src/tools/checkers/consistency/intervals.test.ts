@@ -1,16 +1,32 @@
 import { describe, expect, it } from "vitest";
 import { fixedAndFreshSeeds } from "../../../../test/support/scale.ts";
+import { Deadline } from "../deadline.ts";
 import type { Operation } from "../history.ts";
 import { checkLinearizability } from "../linearizability/linearizability.ts";
 import type { CounterInput, SetInput, SetOutput } from "../specifications/collection-operations.ts";
 import { counter } from "../specifications/counter.ts";
 import { set } from "../specifications/set.ts";
 import { randomHistory } from "../test-support/random-histories.ts";
-import { checkCounterInterval } from "./counter-interval.ts";
-import { checkSetInterval } from "./set-interval.ts";
+import { checkCounterSums } from "./counter-interval.ts";
+import { checkSetReads } from "./set-interval.ts";
 
 type CounterOp = Operation<CounterInput, number>;
 type SetOp = Operation<SetInput<number>, SetOutput<number>>;
+
+interface Options<Initial> {
+  readonly initial?: Initial;
+  readonly isSettled?: (read: Operation<unknown, unknown>) => boolean;
+}
+
+const checkCounterInterval = (
+  history: readonly CounterOp[],
+  { initial = 0, isSettled = () => true }: Options<number> = {},
+) => checkCounterSums(history, initial, isSettled, new Deadline());
+
+const checkSetInterval = (
+  history: readonly SetOp[],
+  { initial = [], isSettled = () => true }: Options<readonly number[]> = {},
+) => checkSetReads(history, initial, isSettled, false, new Deadline());
 
 const add = (process: number, delta: number, invokedAt: number, returnedAt?: number): CounterOp =>
   returnedAt === undefined

@@ -8,20 +8,14 @@
  */
 
 import { describe } from "../../../model/plain/plain.ts";
-import { Deadline } from "../deadline.ts";
+import type { Deadline } from "../deadline.ts";
 import { type EndpointOrder, endpointOrder } from "../endpoint-order.ts";
 import type { History, Operation } from "../history.ts";
 import { listAt } from "../list-at.ts";
 import { processText } from "../process-text.ts";
 import type { SetInput, SetOutput } from "../specifications/collection-operations.ts";
 import { firstWhere } from "./first-where.ts";
-import { type IntervalCulprit, type IntervalOptions, type IntervalVerdict, noViolation } from "./interval-verdict.ts";
-
-/** Options of `checkSetInterval`. */
-export interface SetIntervalOptions<V> extends IntervalOptions<SetInput<V>, SetOutput<V>> {
-  /** The initial members. Default: none. */
-  readonly initial?: readonly V[];
-}
+import { type IntervalCulprit, type IntervalVerdict, noViolation } from "./interval-verdict.ts";
 
 type Culprit<V> = IntervalCulprit<SetInput<V>, SetOutput<V>>;
 
@@ -183,9 +177,14 @@ class SetReads<V extends string | number> {
 }
 
 /**
- * Implements `checkSetInterval`. With `keepsShown`, a settled read must also see each change that an earlier read
- * showed, even if that change was never acknowledged. Jepsen's set-full checker has the same rule: it reports an
- * element as lost if the element disappears after it was read.
+ * Checks each read of a set against the adds and removes, like Jepsen's set checker. A read must include an element
+ * whose add was acknowledged before its invocation, unless a remove may have followed. It must not include an element
+ * that was never added, or whose remove was acknowledged, unless an add may have followed. An indeterminate change may
+ * appear at any time after its invocation, or never. A read that is not `isSettled` may be stale.
+ *
+ * With `keepsShown`, a settled read must also see each change that an earlier read showed, even if that change was
+ * never acknowledged. Jepsen's set-full checker has the same rule: it reports an element as lost if the element
+ * disappears after it was read.
  */
 export const checkSetReads = <V extends string | number>(
   history: History<SetInput<V>, SetOutput<V>>,
@@ -211,15 +210,3 @@ export const checkSetReads = <V extends string | number>(
   }
   return noViolation(exercised);
 };
-
-/**
- * Checks each read of a set against the adds and removes, like Jepsen's set checker. A read must include an element
- * whose add was acknowledged before its invocation, unless a remove may have followed. It must not include an element
- * that was never added, or whose remove was acknowledged, unless an add may have followed. An indeterminate change may
- * appear at any time after its invocation, or never. This is weaker than linearizability, and suits eventually
- * consistent sets.
- */
-export const checkSetInterval = <V extends string | number>(
-  history: History<SetInput<V>, SetOutput<V>>,
-  { initial = [], isSettled = () => true }: SetIntervalOptions<V> = {},
-): IntervalVerdict<SetInput<V>, SetOutput<V>> => checkSetReads(history, initial, isSettled, false, new Deadline());

@@ -45,18 +45,6 @@ export interface Verdict {
   readonly story?: string;
 }
 
-/** The strength of a verdict in words. */
-export const describeStrength = ({ by, runs, states, events, within }: Strength): string => {
-  if (by === "counterexample") return `${events ?? "?"}-event counterexample`;
-  if (by === "exhaustive") {
-    const size = states === undefined ? `${runs ?? "?"} runs` : `${states} states`;
-    return within === undefined ? `exhaustive, ${size}` : `exhaustive with ${within}, ${size}`;
-  }
-  if (by === "seeds") return `${runs ?? 0} seeds`;
-  if (states !== undefined) return `budget spent after ${states} states`;
-  return runs === undefined || runs === 0 ? "budget spent before the first run" : `budget spent after ${runs} runs`;
-};
-
 /** Combines outcomes: `violated` if any is violated, otherwise `unknown` if any is unknown, otherwise `holds`. */
 export const worst = (outcomes: readonly Outcome[]): Outcome => {
   if (outcomes.includes("violated")) return "violated";

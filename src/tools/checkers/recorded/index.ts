@@ -8,16 +8,15 @@ export {
   readHistoryFiles,
 } from "../formats/recorded-history.ts";
 export type { RecordedOperation } from "../formats/recorded-operation.ts";
-export type { SourceFile, SourceText } from "../formats/source-text.ts";
+export type { SourceFile } from "../formats/source-text.ts";
 export { ownModel, type RecordedInput, type RecordedSpecification } from "../models/custom-model.ts";
 export { guessModel } from "../models/guess-model.ts";
-export { type HistoryModel, InitialValueError, type Translated } from "../models/history-model.ts";
+export { type HistoryModel, InitialValueError } from "../models/history-model.ts";
 export { historyModels } from "../models/history-models.ts";
-export type { RecordedCall } from "../models/recorded-call.ts";
 export * from "./check-recorded.ts";
 export * from "./check-transactions.ts";
 export { type ObjectConsistency, objectConsistencies, type RecordedCheck } from "./object-checkers.ts";
-export { type HistoryPage, historyPage } from "./page/history-page.ts";
+export { historyPage } from "./page/history-page.ts";
 export type { RecordedVerdict, ToldCulprit, ToldDependency, ToldOperation, ToldView } from "./recorded-verdict.ts";
 export { clientOf, placeOf } from "./recorded-verdict.ts";
 export type { TransactionWorkload } from "./transaction-history.ts";

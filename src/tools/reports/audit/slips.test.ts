@@ -337,7 +337,7 @@ describe("it refuses", () => {
     const inspect = (_: Any, look: Any, report: Any) => look.state(look.node, "") && report.premise();
     const plan = [{ kind: "crash", at: 5, node: 0 }];
     const setup = { plan, f: 1, properties: [onElection(() => undefined, { inspect })] };
-    expect(() => reportOf(setup)).toThrow("right after a crash, where `look.node` is undefined");
+    expect(() => reportOf(setup)).toThrow("right after a crash, where `look.node` and the state");
   });
 
   it.each(["on", "inspect", "end"])("a promise from a property's %s, in both searches", (name) => {

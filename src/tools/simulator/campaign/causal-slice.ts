@@ -2,7 +2,7 @@ import type { Trace } from "../../../model/index.ts";
 import { countedAs } from "../../trace/index.ts";
 
 /** The given events and all events that happen before them, by program order and messages. */
-export const causalPast = ({ events }: Trace, ends: readonly number[]): Set<number> => {
+const causalPast = ({ events }: Trace, ends: readonly number[]): Set<number> => {
   const byId = new Map(events.map((event) => [event.id, event]));
   const previous = new Map<number, number>();
   const last = new Map<number, number>();

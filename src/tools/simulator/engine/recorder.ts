@@ -345,7 +345,9 @@ export class Recorder {
         );
       } catch (thrown) {
         const error = propertyErrorOf(monitor.property, thrown);
-        if (look.node === undefined) error.message += ". This is right after a crash, where `look.node` is undefined";
+        if (look.node === undefined)
+          error.message +=
+            ". This is right after a crash, where `look.node` and the state of the crashed process are undefined";
         throw error;
       } finally {
         this.#current = null;

@@ -3,7 +3,24 @@ import { describe, expect, it } from "vitest";
 import { runsOf } from "../../../../test/support/scale.ts";
 import { TraceBuilder } from "../../../../test/support/trace-builder.ts";
 import type { Trace, TraceEvent } from "../../../model/index.ts";
-import { causalityOf, causalSlice, chainText } from "./causality.ts";
+import { type ChainLink, causalityOf, causalSlice } from "./causality.ts";
+
+/**
+ * Formats a chain as `e3 ⇒ m7 ⇒ e12`, where `e3` is event 3 and `m7` is the message sent in event 7. Intermediate steps
+ * within a process are omitted.
+ */
+const chainText = (chain: readonly ChainLink[]): string => {
+  const words: string[] = [];
+  const append = (word: string): void => {
+    if (words.at(-1) !== word) words.push(word);
+  };
+  for (const [at, { from, to, by }] of chain.entries()) {
+    if (at === 0) append(by === "message" ? `m${from}` : `e${from}`);
+    if (by === "message") append(`m${from}`);
+    if (by !== "process" || at === chain.length - 1) append(`e${to}`);
+  }
+  return words.join(" ⇒ ");
+};
 
 /** p sends to q, which sends to r. In addition, p and r each have a timeout. */
 const relay = () => {

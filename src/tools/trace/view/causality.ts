@@ -11,7 +11,7 @@ import { TraceError } from "../file/trace-error.ts";
 import { type TraceView, viewOf } from "./trace-view.ts";
 
 /** Maximum of events × nodes for which vector clocks are computed. That many entries take 512 MiB. */
-export const VECTOR_ENTRIES_MAX: number = 134_217_728;
+const VECTOR_ENTRIES_MAX: number = 134_217_728;
 
 /**
  * One edge of a causal chain. It leads to a later event of the same process, from a send to its delivery or loss, or
@@ -195,23 +195,6 @@ export const causalityOf = (trace: Trace): Causality => {
       reaches(columns, position(a), position(b)) ? chainBetween(view, columns, position(a), position(b)) : undefined,
     causalPast: (id) => new Set([...pastOf(columns, position(id))].map((at) => events[at]!.id)),
   };
-};
-
-/**
- * Formats a chain as `e3 ⇒ m7 ⇒ e12`, where `e3` is event 3 and `m7` is the message sent in event 7. Intermediate steps
- * within a process are omitted.
- */
-export const chainText = (chain: readonly ChainLink[]): string => {
-  const words: string[] = [];
-  const append = (word: string): void => {
-    if (words.at(-1) !== word) words.push(word);
-  };
-  for (const [at, { from, to, by }] of chain.entries()) {
-    if (at === 0) append(by === "message" ? `m${from}` : `e${from}`);
-    if (by === "message") append(`m${from}`);
-    if (by !== "process" || at === chain.length - 1) append(`e${to}`);
-  }
-  return words.join(" ⇒ ");
 };
 
 /**

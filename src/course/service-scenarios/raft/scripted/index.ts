@@ -9,7 +9,6 @@ import type { Situation } from "./situation.ts";
 import { snapshots } from "./snapshots.ts";
 import { storage } from "./storage.ts";
 
-export { type Performance, perform } from "./perform.ts";
 export type { Situation } from "./situation.ts";
 
 /** All scripted scenarios of Raft. */

@@ -23,7 +23,7 @@ export interface RumourMongeringOptions {
 }
 
 /** Whether the sender loses interest after contacting a process that knew the rumour (probability 1/k). */
-export const losesInterest = (k: number, random: (name: string, below: number) => number): boolean =>
+const losesInterest = (k: number, random: (name: string, below: number) => number): boolean =>
   random("interest", k) === 0;
 
 /**

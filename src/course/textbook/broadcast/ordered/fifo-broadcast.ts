@@ -17,7 +17,7 @@ export interface FifoRules {
 }
 
 /** The textbook rules. */
-export const fifoRules: FifoRules = { isNext: (sequence, next) => sequence === next, keepsEarly: true };
+const fifoRules: FifoRules = { isNext: (sequence, next) => sequence === next, keepsEarly: true };
 
 /**
  * FIFO-order broadcast: number the messages of each process and buffer those that arrive early (FRB5). It preserves the

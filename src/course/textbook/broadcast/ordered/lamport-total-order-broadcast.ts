@@ -25,7 +25,7 @@ export interface LamportTotalOrderRules {
 /**
  * The textbook rule: every process has sent a later timestamp. Links are FIFO, so no smaller timestamp is in transit.
  */
-export const lamportTotalOrderRules: LamportTotalOrderRules = {
+const lamportTotalOrderRules: LamportTotalOrderRules = {
   nothingSmallerToCome: (time, heard) => heard.every((latest) => latest > time),
 };
 

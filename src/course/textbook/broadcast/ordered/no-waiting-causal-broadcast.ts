@@ -17,7 +17,7 @@ export interface NoWaitingCausalRules {
 }
 
 /** The textbook rule: deliver the past first. */
-export const noWaitingCausalRules: NoWaitingCausalRules = { deliverable: (past, relayed) => [...past, relayed] };
+const noWaitingCausalRules: NoWaitingCausalRules = { deliverable: (past, relayed) => [...past, relayed] };
 
 /**
  * Causal-order broadcast without waiting: every message carries its causal past, so a process delivers missing messages

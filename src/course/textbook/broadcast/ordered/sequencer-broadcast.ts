@@ -20,7 +20,7 @@ export interface SequencerRules {
 }
 
 /** The textbook rule: deliver without gaps. */
-export const sequencerRules: SequencerRules = { isNext: (place, next) => place === next };
+const sequencerRules: SequencerRules = { isNext: (place, next) => place === next };
 
 /** Options of the sequencer broadcast. */
 export interface SequencerOptions {

@@ -20,7 +20,7 @@ export interface WaitingCausalRules {
  * The textbook rules. A message isn't part of its own past. If it were, it would wait for itself and never be
  * delivered.
  */
-export const waitingCausalRules: WaitingCausalRules = {
+const waitingCausalRules: WaitingCausalRules = {
   ownInPast: (sentBefore) => sentBefore,
   mayDeliver: (past, delivered) => past.every((count, node) => count <= delivered[node]!),
 };

@@ -12,7 +12,7 @@ export interface AllAckUniformRules {
 }
 
 /** The textbook rule: every process that hasn't crashed has the message. */
-export const allAckUniformRules: AllAckUniformRules = {
+const allAckUniformRules: AllAckUniformRules = {
   canDeliver: (acknowledgedBy, correct) => correct.every((node) => acknowledgedBy.includes(node)),
 };
 

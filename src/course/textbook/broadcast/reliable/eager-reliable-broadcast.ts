@@ -17,7 +17,7 @@ export interface EagerReliableRules {
 }
 
 /** Every process relays except the origin, whose broadcast was the first relay. */
-export const eagerReliableRules: EagerReliableRules = { relays: (origin, self) => origin !== self };
+const eagerReliableRules: EagerReliableRules = { relays: (origin, self) => origin !== self };
 
 /**
  * Eager reliable broadcast: every process relays every message on first receipt. So either all correct processes

@@ -12,7 +12,7 @@ export interface LazyReliableRules {
 }
 
 /** The textbook rule. */
-export const lazyReliableRules: LazyReliableRules = { relaysForCrashed: true };
+const lazyReliableRules: LazyReliableRules = { relaysForCrashed: true };
 
 /**
  * Lazy reliable broadcast: relay a process's messages only once that process is detected as crashed. Without crashes it

@@ -11,7 +11,7 @@ export interface MajorityAckUniformRules {
 }
 
 /** The textbook rule: every majority contains a correct process, and correct processes relay to all. */
-export const majorityAckUniformRules: MajorityAckUniformRules = {
+const majorityAckUniformRules: MajorityAckUniformRules = {
   canDeliver: (acknowledgedBy, n) => acknowledgedBy.length >= majorityOf(n),
 };
 

@@ -14,7 +14,7 @@ export interface HybridRules {
 }
 
 /** The new time is at least as large as every known time. */
-export const hybridRules: HybridRules = { latest: (own, theirs, wall) => Math.max(own, theirs, wall) };
+const hybridRules: HybridRules = { latest: (own, theirs, wall) => Math.max(own, theirs, wall) };
 
 /**
  * The hybrid logical clock: a → b implies HLC(a) < HLC(b) (HLC1), and its time differs from the time of day by at most

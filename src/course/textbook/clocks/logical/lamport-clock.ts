@@ -16,7 +16,7 @@ export interface LamportRules {
 }
 
 /** Lamport's rules with increments of one. */
-export const lamportRules: LamportRules = {
+const lamportRules: LamportRules = {
   tick: (time) => time + 1,
   receive: (own, theirs) => Math.max(own, theirs) + 1,
 };

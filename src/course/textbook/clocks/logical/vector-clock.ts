@@ -22,7 +22,7 @@ export const mergeVectors = (a: VectorStamp, b: VectorStamp): VectorStamp =>
  * Merge, then count the receipt itself. Without the increment, sending and receipt of a message could have the same
  * vector, so that a → b without V(a) < V(b).
  */
-export const vectorRules: VectorRules = {
+const vectorRules: VectorRules = {
   receive: (own, theirs, self) => bump(mergeVectors(own, theirs), self),
   carried: (stamp) => stamp,
 };

@@ -30,9 +30,9 @@ export const cristianEstimate = (t1: number, _t2: number, t3: number, t4: number
  * From this offset on, a clock is stepped instead of slewed, in milliseconds. Kleppmann's value; the default of ntpd is
  * 128 (RFC 5905, STEPT).
  */
-export const stepThresholdMs = 125;
+const stepThresholdMs = 125;
 /** From this offset on, an operator must intervene, in milliseconds. */
-export const panicThresholdMs = 1_000_000;
+const panicThresholdMs = 1_000_000;
 
 /** The client's reaction to an estimate: adjust the clock rate, set the clock, or refuse to correct it. */
 export type ClockCorrection = "slew" | "step" | "panic";
@@ -46,9 +46,6 @@ export const correctionOf = (offsetMs: number): ClockCorrection => {
 
 /** How much faster or slower a slewed clock runs, in parts per million. */
 export const slewPartsPerMillion = 500;
-
-/** Duration of a slew over this offset, in milliseconds. */
-export const slewDurationMs = (offsetMs: number): number => (Math.abs(offsetMs) * 1_000_000) / slewPartsPerMillion;
 
 /** Clock error in milliseconds after `elapsedMs` with this drift. 50 parts per million are 4.32 seconds a day. */
 export const driftMs = (partsPerMillion: number, elapsedMs: number): number =>

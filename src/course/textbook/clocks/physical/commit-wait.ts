@@ -28,7 +28,7 @@ export interface CommitWaitRules {
 const resolutionMs = 0.001;
 
 /** Wait until the timestamp has certainly passed on every clock. */
-export const commitWaitRules: CommitWaitRules = {
+const commitWaitRules: CommitWaitRules = {
   waitMs: (timestamp, { earliest }) => (earliest > timestamp ? 0 : timestamp - earliest + resolutionMs),
 };
 

@@ -36,7 +36,7 @@ export interface DisciplineRules {
 }
 
 /** The rules of the correct clock. */
-export const disciplineRules: DisciplineRules = {
+const disciplineRules: DisciplineRules = {
   correctionOf,
   isUndisturbed: (wallMs, monotonicMs) => Math.abs(wallMs - monotonicMs) < 0.5,
 };

@@ -46,7 +46,7 @@ export interface LeaseRules {
 }
 
 /** The rules of the paper. */
-export const leaseRules: LeaseRules = {
+const leaseRules: LeaseRules = {
   waitsOut: (incarnation) => incarnation > 0,
   isAnswer: (answered, latest) => answered.incarnation === latest.incarnation && answered.number === latest.number,
 };

@@ -34,7 +34,7 @@ export interface BenOrRules {
 }
 
 /** The textbook rules. */
-export const benOrRules: BenOrRules = {
+const benOrRules: BenOrRules = {
   waitsFor: (n, f) => n - f,
   showsMajority: (votes, n) => 2 * votes > n,
   decidesAt: (f) => f + 1,

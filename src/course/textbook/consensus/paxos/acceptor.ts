@@ -31,7 +31,7 @@ export interface AcceptorRules {
 }
 
 /** Lamport's rules. */
-export const acceptorRules: AcceptorRules = {
+const acceptorRules: AcceptorRules = {
   mayPromise: (promised, ballot) => ballot >= promised,
   mayAccept: (promised, ballot) => ballot >= promised,
   promisedAfter: (_promised, accepted) => accepted,

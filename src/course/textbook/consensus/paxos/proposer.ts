@@ -47,7 +47,7 @@ export const highestAccepted = <V>(promises: readonly Promised<V>[]): Vote<V> | 
   );
 
 /** Lamport's rules, with a retry timeout that doubles up to 16 times the initial one. */
-export const proposerRules: ProposerRules = {
+const proposerRules: ProposerRules = {
   ballotOf: (round, self, n) => round * n + self,
   valueToAsk: (promises, own) => {
     const highest = highestAccepted(promises);
