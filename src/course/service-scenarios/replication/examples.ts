@@ -4,6 +4,7 @@ import { oneWay, type TimedExamples } from "../../textbook/timed-example.setup.t
 export const replicas: NonNullable<Omissions["hides"]> = {
   "messages of Raft": ["RequestPreVote", "RequestVote", "AppendEntries", "InstallSnapshot", "ReadIndex", "ready"],
   "checksums of the state": ["hash("],
+  "reports of disk space": ["space"],
   notes: ["from an earlier election", "no open session", "session ended", "begins", "done", "an answer that"],
 };
 export const service: Omissions & Pick<TimedExample, "from"> = { hidesRoutine: true, hides: replicas, from: 400 };

@@ -1,7 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { exploreOneReplica } from "../../../service/replication/test-support/one-replica.ts";
-import type { ExploreOptions } from "../../../tools/explorer/index.ts";
-import type { Call } from "../../../tools/simulator/index.ts";
+import { type ExploreOptions, explore } from "../../../tools/explorer/index.ts";
+import { type Call, prepare } from "../../../tools/simulator/index.ts";
+import { counterMachine } from "./counter.ts";
+import { replicate } from "./replicate.ts";
 
 describe("append, append, get under every order of delays, losses and retries", () => {
   const once: ExploreOptions = { network: "multiset", lossesMax: 1, timeoutsMax: 2 };
@@ -40,4 +42,26 @@ describe("pipelined commands that move to a new session", () => {
       ["OUT1", "holds"],
     ]);
   });
+});
+
+it("the explorer follows a scenario of `replicate` through the leader's epoch to the first command", () => {
+  const apply = (): never => {
+    throw Object.assign(new Error("Date is not for protocols"), { code: "FORBIDDEN_GLOBAL" });
+  };
+  const scenario = replicate({ ...counterMachine, apply }).scenario({
+    id: "test/explored",
+    title: "Explored",
+    calls: () => ({ kind: "execute", command: { by: 1, author: 1, number: 1 } }),
+    replicas: 1,
+    clients: 1,
+    callsEach: 1,
+  });
+  const bounds = { crashesMax: 0, lossesMax: 0, duplicatesMax: 0, timeoutsMax: 1 };
+  const { verdicts } = explore(prepare(scenario), {
+    ...bounds,
+    network: "ordered",
+    sync: "at once",
+    first: "protocol",
+  });
+  expect(verdicts).toContainEqual(expect.objectContaining({ property: "protocol", verdict: "violated" }));
 });

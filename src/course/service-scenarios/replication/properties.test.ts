@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
+import type { AnyProperty } from "../../../tools/checkers/index.ts";
 import { initialStateOf } from "../../../tools/checkers/properties/own-property.ts";
-import { sourceAt, strategyOf } from "../../../tools/simulator/campaign/run-sources.ts";
-import { prepare, runOnce } from "../../../tools/simulator/index.ts";
+import { prepare, runOnce, searchedSource } from "../../../tools/simulator/index.ts";
 import { forwardedScenario } from "./forwarded.ts";
 import { outcomesAreTrue } from "./properties.ts";
 
@@ -25,12 +25,21 @@ it("an answer is untrue only if no replica has applied the command, whether or n
   ]);
 });
 
-it("an outcome is true if a replica applied the command, crashed, and restarted from a snapshot", () => {
+// A replica that crashes before its write is durable, and restarts from a snapshot, never tells of the command.
+it("an outcome is true if a replica applied the command, although no server's top port tells of it", () => {
   const prepared = prepare(forwardedScenario);
-  const source = sourceAt(44_001, 135, strategyOf(prepared));
-  expect(runOnce(prepared, source).violations).toEqual([]);
-  // In this run, no server's top port tells of that command. A copy by entries observes only that port.
-  const atTopOnly = Object.fromEntries(Object.entries(outcomesAreTrue())) as never;
-  const blind = { ...prepared, setup: { ...prepared.setup, properties: [atTopOnly] } };
-  expect(runOnce(blind, source).violations.map(({ property }) => property)).toEqual(["OUT1"]);
+  const violatedWith = (property: AnyProperty): readonly string[] => {
+    const changed = { ...prepared, setup: { ...prepared.setup, properties: [property] } };
+    return runOnce(changed, searchedSource(1)).violations.map((violation) => violation.property);
+  };
+  const whole = outcomesAreTrue();
+  const untold: AnyProperty = {
+    ...whole,
+    on(state, event, report) {
+      if (event.path !== "" || event.name !== "applied") whole.on!(state, event, report);
+    },
+  };
+  expect(violatedWith(untold)).toEqual([]);
+  // A copy by entries observes only the top port.
+  expect(violatedWith(Object.fromEntries(Object.entries(untold)) as never)).toEqual(["OUT1"]);
 });

@@ -144,6 +144,6 @@ describe("a custom state machine", () => {
     );
     expect(violations.map((one) => one.property)).toEqual([property]);
     expect(violations[0]!.clause).toContain(clause);
-    expect(events).toBeLessThan(1_500);
+    expect(events).toBeLessThan(2_000);
   });
 });

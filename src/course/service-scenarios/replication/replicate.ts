@@ -15,6 +15,7 @@ import { checkMachine } from "../../../service/replication/check-machine.ts";
 import type { ServiceClientOptions } from "../../../service/replication/client/client-options.ts";
 import type { Entry } from "../../../service/replication/entry.ts";
 import { logOptions } from "../../../service/replication/log-options.ts";
+import { scatteredIdOffset } from "../../../service/replication/replica/epochs.ts";
 import type { ForwardMessage } from "../../../service/replication/replica/forwarding.ts";
 import {
   type ReplicatedService,
@@ -189,7 +190,7 @@ const merged = (options: ServiceOptions, own: ServiceOptions, rules: Partial<Ser
   hashEvery: own.hashEvery ?? options.hashEvery ?? 4,
   replica: { ...options.replica, ...own.replica },
   client: { ...options.client, ...own.client },
-  rules: { ...own.rules, ...rules },
+  rules: { idOffsetOfTerm: scatteredIdOffset, ...own.rules, ...rules },
 });
 
 /** How many earlier calls may still be pending when a client starts a new one. */

@@ -85,9 +85,9 @@ export const storeExamples: TimedExamples = {
     calls: [[400, "client 1", "abandon", 200, 120]],
     hides: { ...replicas, ...sessions },
     parts: [
-      ["client 1 lease 1 alive", "The client takes a lease for 200 ms, and writes under it in time."],
-      ["client 1 lease 1 gone", "Its renewal comes too late: the lease has expired in the log."],
-      ["client 1 lease 1 gone", "That is final, so a later write under the lease is refused too."],
+      ["client 1 lease #5469 alive", "The client takes a lease for 200 ms, and writes under it in time."],
+      ["client 1 lease #5469 gone", "Its renewal comes too late: the lease has expired in the log."],
+      ["client 1 lease #5469 gone", "That is final, so a later write under the lease is refused too."],
     ],
   },
   "service/lock": {
@@ -130,7 +130,7 @@ export const storeExamples: TimedExamples = {
         "query(",
       ],
       redirections: ["redirect", "queries refused", "commands refused"],
-      "steps of the operator": ["markRestored"],
+      "steps of the operator": ["markRestored", "restore("],
     },
     parts: [
       [520, "The client has written a, and has a session and a watch."],
@@ -160,7 +160,7 @@ export const storeExamples: TimedExamples = {
   },
   "service/full-disks": {
     ...service,
-    hides: { ...replicas, ...sessions, "reports of disk space": ["space"] },
+    hides: { ...replicas, ...sessions },
     set: { clients: 1 },
     calls: [
       [400, "client 1", "execute", 1, put("1")],

@@ -354,7 +354,6 @@ export interface RaftSpec<Command, Chunk> {
     apply: [];
     /** A request to the leader wasn't answered. */
     read: [serial: number];
-    /** The leader has not resent the entries that this server has lost. */
   };
   later: {
     stored: [term: Term, index: LogIndex];

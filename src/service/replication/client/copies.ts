@@ -9,18 +9,21 @@ import { type Command, runBytesMax } from "./client-state.ts";
  * nothing, and a server that drops a command sends a rejection or a redirect.
  */
 
+const copiesElsewhere = ({ copies }: Command<unknown>, other: NodeId): Command<unknown>["copies"] =>
+  copies.filter(({ server }) => server !== other);
+
 /** Records that commands were sent to the target. */
 export const recordCopies = (s: Client, commands: readonly Command<unknown>[]): void => {
   const server = s.target!;
   const sent = [{ server, tick: s.ticks }];
   for (const command of commands) {
-    forgetCopy(command, server);
-    command.copies = [...command.copies, ...sent];
+    // Most commands are sent only once, and then share one list.
+    command.copies = command.copies.length === 0 ? sent : [...copiesElsewhere(command, server), ...sent];
   }
 };
 
 export const forgetCopy = (command: Command<unknown>, from: NodeId): void => {
-  command.copies = command.copies.filter(({ server }) => server !== from);
+  command.copies = copiesElsewhere(command, from);
 };
 
 /** Forgets all copies that were sent to a server, because it may have dropped them. */

@@ -170,8 +170,8 @@ class Run {
   query(consistency: string): void {
     const { log } = this;
     const isEmpty = consistency === "serializable" && log.committed === 0 && log.leader === null;
-    const withoutEpoch = log.leader === 0 ? "overloaded" : "not leader";
-    const served = this.committedEpochs.length > 0 ? "results" : withoutEpoch;
+    const whileBlank = log.leader === 0 ? "overloaded" : "not leader";
+    const served = log.entries.slice(0, log.committed).some(({ entry }) => entry !== null) ? "results" : whileBlank;
     const isStale = consistency === "linearizable" && this.isPending(this.restore);
     log.take("reply");
     this.step(() => log.node.request("receive", 1, { kind: "query", consistency, ids: [1], queries: [null] }));
@@ -278,6 +278,16 @@ it("operations, epochs, restores, snapshots and the status follow the log and th
     ] as const;
     for (let step = 0; step < 100; step++) takeAction(draw, actions);
   });
+});
+
+it("a replica without a leader answers serializable queries from a log that has no epoch", () => {
+  const log = new PlayedLog(counterMachine, {});
+  log.entries.push({ term: 0, entry: { kind: "open", timeMs: 0 } });
+  log.commit();
+  log.node.request("receive", 1, { kind: "query", consistency: "serializable", ids: [1], queries: [null] });
+  log.node.machine.settle();
+  const replies = log.take<[number, ToClient<unknown, unknown>]>("reply").map(([, { kind }]) => kind);
+  ensureEqual(replies, ["results"], "the replies");
 });
 
 it("a snapshot completes although the next one is due before its last chunk", () => {

@@ -1,4 +1,4 @@
-import { assert } from "../../../model/index.ts";
+import { assert, hashPlain53 } from "../../../model/index.ts";
 import { idOffsetMin, isPending, type Restore } from "../timeline.ts";
 import { canForward } from "./forwarding.ts";
 import type { Replica, ReplicaIO, Settings } from "./replica-options.ts";
@@ -6,6 +6,12 @@ import type { Replica, ReplicaIO, Settings } from "./replica-options.ts";
 /** The number of possible offsets. As many ids again fit between the highest offset and the largest safe integer. */
 const idOffsets = idOffsetMin / 2;
 const drawAlternatives = 0x400_0000;
+
+/**
+ * An id offset that jumps about with the term, as a drawn one does. It serves scenarios that the explorer may search,
+ * because the explorer has no clock and can't try every draw. It would repeat after a restore, so they must have none.
+ */
+export const scatteredIdOffset = (term: number): number => idOffsetMin + (hashPlain53(term) % idOffsets);
 
 /**
  * Picks a random id offset. The wall clock is mixed in, so that offsets differ even if the random numbers repeat, as
@@ -24,8 +30,9 @@ export const beginEpoch = (s: Replica, io: ReplicaIO, settings: Settings): void 
   if (s.epochRequest !== 0 || s.role !== "leader") return;
   s.epochRequest = ++s.lastId;
   const restore = isPending(s.restore, s.timeline) ? s.restore : null;
-  const { policy } = settings;
-  const epoch = { idOffset: drawIdOffset(io), restore, ...(policy !== undefined && { policy }) };
+  const { policy, rules } = settings;
+  const idOffset = rules.idOffsetOfTerm(s.term, () => drawIdOffset(io));
+  const epoch = { idOffset, restore, ...(policy !== undefined && { policy }) };
   io.log.propose(s.epochRequest, { kind: "epoch", timeMs: s.timeMs, ...epoch });
 };
 

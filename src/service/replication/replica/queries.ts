@@ -18,11 +18,15 @@ const hasRoom = ({ queries, schedule }: Replica, queriesMax: number, { client, i
 };
 
 /**
- * Passes queries to the state machine, but not before the first epoch. That epoch brings the leader's policy, without
- * which the store would refuse a query about leases as malformed. Clients retry.
+ * Whether the state machine has got neither an entry nor a snapshot. The first entry is an epoch, which brings the
+ * leader's policy. Without that, the store would refuse a query about leases as malformed.
  */
-const askInEpoch = (s: Replica, io: ReplicaIO, asked: QueryBatch<unknown>): void => {
-  if (s.timeline !== null) ask(s, io, asked);
+const isBlank = ({ timeline, weight, snapshotAt }: Replica): boolean =>
+  timeline === null && weight === 0 && snapshotAt === 0;
+
+/** Passes queries to the state machine. If that is blank, it refuses them, and the clients retry. */
+const askUnlessBlank = (s: Replica, io: ReplicaIO, asked: QueryBatch<unknown>): void => {
+  if (!isBlank(s)) ask(s, io, asked);
   else if (s.role === "leader") refuseQueries(s, io, asked.client, asked.ids, "overloaded", null);
   else refuseQueries(s, io, asked.client, asked.ids, "not leader", s.leader);
 };
@@ -42,7 +46,7 @@ export const queueQueries = (
   if (!isLinearizable) {
     // A replica that has just started has an empty state, which is older than what it served before the restart.
     if (s.applied === 0 && s.leader === null) return refuseQueries(s, io, client, ids, "not leader", null);
-    return askInEpoch(s, io, asked);
+    return askUnlessBlank(s, io, asked);
   }
   s.queries += ids.length;
   s.batch.push(asked);
@@ -67,7 +71,7 @@ export const onReadReady = (s: Replica, io: ReplicaIO, id: number): void => {
   for (const asked of batch) {
     if (asked.isProgress === true) continue;
     if (isStale) refuseQueries(s, io, asked.client, asked.ids, "overloaded", null);
-    else askInEpoch(s, io, asked);
+    else askUnlessBlank(s, io, asked);
   }
 };
 

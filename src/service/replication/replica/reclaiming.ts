@@ -21,8 +21,8 @@ import {
 } from "./space.ts";
 
 /**
- * The number of space checks in one `passMs`, which by default gives one check a second, but at most one in `countMs`. While the disk has plenty of
- * space, only one of these checks may begin a checkpoint.
+ * The number of space checks in one `passMs`, which by default gives one check a second. Checks are at least `countMs`
+ * apart. While the disk has plenty of space, only one of these checks may begin a checkpoint.
  */
 const checksPerDecision = 15;
 /** While an operator waits for space to be freed, the checks run this many times as often. */

@@ -26,6 +26,8 @@ export interface ReplicaRules {
   readonly checksRoomForSnapshot: () => boolean;
   /** Whether commands that were refused for lack of space are logged nevertheless. */
   readonly logsRefused: () => boolean;
+  /** The id offset of a leader's epoch. */
+  readonly idOffsetOfTerm: (term: number, draw: () => number) => number;
 }
 
 export const replicaRules: ReplicaRules = {
@@ -35,6 +37,7 @@ export const replicaRules: ReplicaRules = {
   countsSpaceOfFollowers: () => true,
   checksRoomForSnapshot: () => true,
   logsRefused: () => false,
+  idOffsetOfTerm: (_term, draw) => draw(),
 };
 
 /** Options of a replica. */

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import type { Entry } from "../entry.ts";
 import { onCommitted } from "./commands.ts";
 import { onLeadership } from "./leadership.ts";
-import type { ReplicaIO, Settings } from "./replica-options.ts";
+import { type ReplicaIO, replicaRules, type Settings } from "./replica-options.ts";
 import { newReplica } from "./replica-state.ts";
 import { countTime } from "./service-time.ts";
 
@@ -24,7 +24,7 @@ const replica = () => {
     machine: { apply: ignore },
     log: { propose: (_id: number, entry: Entry) => commit(entry) },
   } as unknown as ReplicaIO;
-  const settings = { countMs: 100, passMs: 15_000 } as Settings;
+  const settings = { countMs: 100, passMs: 15_000, rules: replicaRules } as Settings;
   const lead = (termMs: number, afterTick?: () => unknown): void => {
     onLeadership(s, io, settings, "leader", s.term + 1, 0);
     for (let ms = delaysMs.pop()!; ms <= termMs; ms += delaysMs.pop()!) {

@@ -2,24 +2,17 @@ import { logOfOne } from "../../../../test/support/log-of-one.ts";
 import { linearizableService } from "../../../course/service-scenarios/replication/linearizable-service.ts";
 import { appliedAtMostOnce, outcomesAreTrue } from "../../../course/service-scenarios/replication/properties.ts";
 import { bareSessions } from "../../../course/textbook/links/bare-sessions.ts";
-import { among, type Bound, type ErasedModule, network, type Sessions, stack } from "../../../model/index.ts";
+import { among, type Bound, network, type Sessions, stack } from "../../../model/index.ts";
 import { properties } from "../../../tools/checkers/index.ts";
 import { type ExploreOptions, type ExploreResult, explore } from "../../../tools/explorer/index.ts";
 import { type Call, prepare, scenario } from "../../../tools/simulator/index.ts";
+import { scatteredIdOffset } from "../replica/epochs.ts";
 import { replicatedService, type ServiceOptions } from "../replicated-service.ts";
 import type { ServiceMessage } from "../service-messages.ts";
 import type { StateMachine } from "../state-machine.ts";
 
 /** Weaker than session links: messages may be lost or duplicated without notice. */
 const bareLinks = <M>(): Bound<Sessions<M>> => stack(bareSessions<M>(), { links: network("service") });
-
-/** The explorer has no clock, and can't try every id offset. So the leader begins its term without either. */
-const withFixedIdOffset = (correct: ErasedModule): ErasedModule => {
-  const log = correct.upon["log"]!;
-  const fixed = { random: { value: () => 0 }, clock: { value: () => 0 } };
-  const leadership: (typeof log)[string] = (s, io, ...args) => log["leadership"]!(s, Object.create(io, fixed), ...args);
-  return { ...correct, upon: { ...correct.upon, log: { ...log, leadership } } };
-};
 
 const text: StateMachine<{ text: string }, string, string, null, string> = {
   name: "text",
@@ -49,7 +42,7 @@ export const exploreOneReplica = (
     client: { timeoutMs: 1e9, retryMs: 10, resendMs: 10 },
     hashEvery: 1e9,
     ...settings,
-    rules: { replica: withFixedIdOffset, ...settings.rules },
+    rules: { idOffsetOfTerm: scatteredIdOffset, ...settings.rules },
     replica: { tells: true, passMs: 1e9, countMs: 1e9, snapshotEvery: 1e9, ...settings.replica },
   });
   type Message = ServiceMessage<string, null, string>;

@@ -1,6 +1,7 @@
 import { type NodeId, stack } from "../../../../model/index.ts";
 import type { SnapshotChunk } from "../../../../service/replication/apply/service-snapshot.ts";
 import type { Entry } from "../../../../service/replication/entry.ts";
+import { scatteredIdOffset } from "../../../../service/replication/replica/epochs.ts";
 import type { OperatorAction } from "../../../../service/replication/replica/replica-port.ts";
 import { replicatedService, type ServiceRules } from "../../../../service/replication/replicated-service.ts";
 import {
@@ -71,7 +72,7 @@ const workloadOf =
 const processesOf = (replicas: number, voters: number, { replica, ...changes }: RequestChanges, slowdown: number) => {
   const service = replicatedService(counterMachine, {
     replica: { tells: true, snapshotEvery: 4 },
-    rules: replica === undefined ? {} : { replica },
+    rules: { idOffsetOfTerm: scatteredIdOffset, ...(replica && { replica }) },
   });
   const options = {
     ...simulatedLogOptions(slowdown),

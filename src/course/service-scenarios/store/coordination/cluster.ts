@@ -97,9 +97,16 @@ const drawSizes = (draw: Draw): Sizes =>
 
 const machineOf = (rules: Partial<CoordinationRules>, limits: Clients["limits"], { layout, segmentChanges }: Sizes) => {
   const { graceMs, raisesRevisions } = { ...usageRules, ...rules };
-  const bounds = { ttlMsMin: 1, graceMs: graceMs(countMs), changesMax: 6, eventsMax: 1, ...limits };
+  const bounds = {
+    ttlMsMin: 1,
+    graceMs: graceMs(countMs),
+    changesMax: 6,
+    retention: { revisions: 3 },
+    eventsMax: 1,
+    ...limits,
+  };
   // A segment of the history holds a hundredth of `changesMax`. With a `retention`, that number limits nothing else.
-  if (segmentChanges > 1 && bounds.retention !== undefined) bounds.changesMax = 100 * segmentChanges;
+  if (segmentChanges > 1) bounds.changesMax = 100 * segmentChanges;
   const machine = withFiles((volume): ReturnType<typeof storeOnVolume> => {
     const correct = storeOnVolume(volume, bounds, layout);
     const store = { ...correct, ...rules.machine?.(correct) };

@@ -129,6 +129,8 @@ export const restoreScenario: AnyScenario = scenario({
       replicas,
       clients,
       isRestored: true,
+      // A watch must end because of the restore, and not because of a compaction.
+      limits: { retention: { revisions: 1_000 } },
       slowdown: slowdownOf(settings),
       workMs: 1_000 * calls,
       clientOn: (store) => stack(worker, { coordinator: stack(coordinator(rules), { store }) }),

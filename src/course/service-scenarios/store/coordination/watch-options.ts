@@ -184,7 +184,7 @@ export const watchOptionsScenario: AnyScenario = scenario({
       slowdown: slowdownOf(settings),
       workMs: 300 * calls,
       // The history keeps every change, because a compaction may drop previous entries.
-      limits: { changesMax: 1_000 },
+      limits: { retention: { revisions: 1_000 } },
       clientOn: (store) => stack(watcher, { coordinator: stack(coordinator(rules), { store }) }),
       calls: (draw, client) => drawCalls(draw, client, calls),
       properties: [

@@ -99,7 +99,7 @@ export const watchScenario: AnyScenario = scenario({
   id: "service/watch",
   title: "Watches resume after crashes, partitions and compaction",
   about:
-    "Clients write keys and watch some of them. The store remembers only six changes, so a watch that falls behind must end with an error instead of skipping events. Its client then starts a new one.",
+    "Clients write keys and watch some of them. The store remembers only three revisions, so a watch that falls behind must end with an error instead of skipping events. Its client then starts a new one.",
   model: weakest,
   labels: storeLabels,
   views: storeViews,
