@@ -124,8 +124,8 @@ export const vectorClocksLesson: Omit<Lesson, "number"> = {
   picture: vectorPicture,
   handlers: {
     tick: { file, anchor: "tick(s, { self })", handles: ({ kind }) => kind === "call" },
-    receive: { file, anchor: "export const vectorRules", handles: ({ kind }) => kind === "deliver" },
-    carried: { file, anchor: "export const vectorRules", handles: ({ kind }) => kind === "send" },
+    receive: { file, anchor: "const vectorRules", handles: ({ kind }) => kind === "deliver" },
+    carried: { file, anchor: "const vectorRules", handles: ({ kind }) => kind === "send" },
   },
   runs: [
     { steps: watch },
