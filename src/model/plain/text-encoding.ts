@@ -9,6 +9,7 @@ declare const TextEncoder: new () => { encode(text: string): Uint8Array };
 /** Its message has the cause and the remedy, and continues "FILE cannot be read: ". */
 export class TextEncodingError extends Error {
   override readonly name: string = "TextEncodingError";
+  readonly code: "TEXT_ENCODING" = "TEXT_ENCODING";
 
   constructor(cause: string) {
     super(`${cause}. Save it with the encoding UTF-8`);

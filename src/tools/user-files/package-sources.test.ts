@@ -17,7 +17,7 @@ const below = (folder: string, files: Files): Files =>
 const main = { "main.mjs": 'export { add } from "queue";' };
 const flat = { ...main, ...below("node_modules/queue", queue), ...below("node_modules/@db/driver", driver) };
 
-const hashOf = (files: Files, links: Files = {}): Promise<string> => {
+const hashOf = (files: Files, links: Files = {}): string => {
   const folder = realpathSync(mkdtempSync(join(tmpdir(), "quorate-hash-")));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   for (const name of Object.keys({ ...files, ...links })) mkdirSync(dirname(join(folder, name)), { recursive: true });
@@ -26,26 +26,26 @@ const hashOf = (files: Files, links: Files = {}): Promise<string> => {
   return hashOfProgram(join(folder, "main.mjs"), []);
 };
 
-it.each(["queue/add.js", "queue/table.json", "@db/driver/lib/index.js"])("changes with the file %s", async (name) =>
-  expect(await hashOf({ ...flat, [`node_modules/${name}`]: "1" })).not.toBe(await hashOf(flat)),
+it.each(["queue/add.js", "queue/table.json", "@db/driver/lib/index.js"])("changes with the file %s", (name) =>
+  expect(hashOf({ ...flat, [`node_modules/${name}`]: "1" })).not.toBe(hashOf(flat)),
 );
 
-it("ignores documents, types, unused packages and the packages of one platform", async () => {
+it("ignores documents, types, unused packages and the packages of one platform", () => {
   const others = below("node_modules", {
     "queue/README.md": "",
     "queue/index.d.ts": "",
     "unused/index.js": "",
     "addon/package.json": '{ "os": ["linux"] }',
   });
-  expect(await hashOf({ ...flat, ...others })).toBe(await hashOf(flat));
+  expect(hashOf({ ...flat, ...others })).toBe(hashOf(flat));
 });
 
-it("ignores the layout of node_modules", async () => {
+it("ignores the layout of node_modules", () => {
   const queueFolder = "node_modules/.pnpm/q/node_modules";
   const driverFolder = "node_modules/.pnpm/d/node_modules";
-  const linked = await hashOf(
+  const linked = hashOf(
     { ...main, ...below(`${queueFolder}/queue`, queue), ...below(`${driverFolder}/@db/driver`, driver) },
     { "node_modules/queue": `${queueFolder}/queue`, [`${queueFolder}/@db/driver`]: `${driverFolder}/@db/driver` },
   );
-  expect(linked).toBe(await hashOf(flat));
+  expect(linked).toBe(hashOf(flat));
 });
