@@ -20,7 +20,8 @@ const scalesOf = async (name: string, style: string, suggestedMs: number): Promi
   const { scenario } = await loadHandIn(findExercise(name)!, path, undefined);
   const { setup } = prepare(scenario, { test: "all-faults" });
   const variants = Array.from({ length: 200 }, (_, at) => ({ ...setup, ...setup.swarm!(drawFrom(seeded(at + 1))) }));
-  return variants.map(({ windowMs }) => windowMs! / suggestedMs);
+  // A planned schedule has a window of its own.
+  return variants.filter(({ plan }) => plan === undefined).map(({ windowMs }) => windowMs! / suggestedMs);
 };
 
 it.each([

@@ -183,7 +183,7 @@ describe("quorate export", () => {
       '{\n  "name": "quorate"\n}\n',
       /not a trace file: .*give a file that --trace FILE wrote/,
     ],
-    ["bytes", "\u0000\u001f\ufffd\n\u0001", /line 1: this is not a trace file/],
+    ["bytes", "\u0000\u001f\ufffd\n\u0001", /it has NUL characters, so it is binary/],
     ["a truncated first line", '{"format":"quorate-trace","ver', /line 1: the line is truncated/],
     ["a newer version", '{"format":"quorate-trace","version":999}\n', /line 1: .*version/],
     ["nothing", "", /empty/],
