@@ -15,7 +15,7 @@ type SetOp = Operation<SetInput<number>, SetOutput<number>>;
 
 interface Options<Initial> {
   readonly initial?: Initial;
-  readonly isSettled?: (read: Operation<unknown, unknown>) => boolean;
+  isSettled?(read: Operation<unknown, unknown>): boolean;
 }
 
 const checkCounterInterval = (
