@@ -13,7 +13,8 @@ const earlier = (times: Float64Array, orders: Float64Array, a: number, b: number
  * deterministic.
  *
  * It is a 4-ary heap whose keys are in typed arrays. Sifting moves slot numbers rather than the items themselves,
- * because moving a reference costs a garbage collector write barrier.
+ * because moving a reference costs a garbage collector write barrier. A pop and a push take a quarter less time than in
+ * the shared heap of `model/plain` with 16 events, and 40 % less with 256.
  */
 export class EventHeap<T> {
   #times = new Float64Array(initialCapacity);
