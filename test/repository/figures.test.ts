@@ -80,7 +80,7 @@ const figures: Readonly<Record<string, readonly Figure[]>> = {
     ["That is up to {256 MiB}", "service/consensus/raft/log-retention.ts", "absentBytesMax"],
   ],
   "reference/failures.md": [
-    ["there again only after {five seconds}", "service/client/connection/service-connection.ts", "resendMs"],
+    ["there again only after {five seconds}", "service/replication/client/client-options.ts", "resendMs"],
     ["is closed after {6} to 8 seconds", "service/host/host-defaults.ts", "silenceMsMax", 1 / units.s],
     ["at least every {1,024} entries", "service/replication/replicated-service.ts", "hashEvery"],
   ],
