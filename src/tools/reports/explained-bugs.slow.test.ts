@@ -29,7 +29,7 @@ it("replicated states that differ are told apart, with the path and both values"
 });
 
 it("a long liveness violation loses most of its calls, marks the pending one and shows one turn of its end", () => {
-  const { diagram, events } = violationOf("requests/change-unanswered", "LogAnswers", 9, 150_000);
+  const { diagram, events } = violationOf("requests/change-unanswered", "LogAnswers", 301, 150_000);
   // The operator alone makes 16 calls.
   expect(events.filter(({ kind }) => kind === "call").length).toBeLessThanOrEqual(8);
   expect(diagram).toMatch(/^! .* changeMembers\(/m);
