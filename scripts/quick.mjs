@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { ensureInstalled } from "./build/install.mjs";
 import { build, make } from "./build/make.mjs";
 import { ensureNode, refuse, root } from "./build/setup.mjs";
-import { checkTypes, isOutsideProjects, lintFiles } from "./test/check-files.mjs";
+import { checkStyle, checkTypes, isOutsideProjects, lintFiles } from "./test/check-files.mjs";
 import { relatedTests } from "./test/related-tests.mjs";
 import { runWithSummary } from "./test/run-stages.mjs";
 import { runTests } from "./test/run-tests.mjs";
@@ -69,7 +69,7 @@ const otherTests = tests.filter((test) => !isPure(test));
 const buildsFirst = !outside.every(isPure);
 const buildsLater = !buildsFirst && otherTests.length > 0;
 const stages = [
-  files.length > 0 && { name: "lint", run: () => lintFiles(files) },
+  files.length > 0 && { name: "lint", run: () => lintFiles(files) && checkStyle(files) },
   buildsFirst ? { name: "build", run: build } : { name: "generate", run: () => make(["generated"]) },
   { name: "types", run: () => checkTypes(outside) },
   testStage("pure tests", pureTests),
@@ -91,6 +91,6 @@ await runWithSummary(stages.filter(Boolean), {
     "Left out:",
     ...listed("further tests in these files (add --all):", filesOf(leftOut.filter((pick) => !picks.includes(pick)))),
     ...listed("tests of these files, which belong to no feature:", untested),
-    `  ${buildsFirst || buildsLater ? "" : "the build, "}style, the types of other tests, and all other tests (npm test)`,
+    `  ${buildsFirst || buildsLater ? "" : "the build, "}the types of other tests, and all other tests (npm test)`,
   ],
 });

@@ -1,9 +1,10 @@
-// Checks the style rules that the compiler and the linter can't. `tsx scripts/gates/check-style.ts [FOLDER…]` prints
+// Checks the style rules that the compiler and the linter can't. `node scripts/gates/check-style.ts [PATH…]` prints
 // one line per finding and exits with 1 if there is any. By default it checks the whole project.
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import ts from "typescript";
+import { isPureSource, unsteadyResult } from "./determinism-rule.ts";
 
 const functionLinesMax = 70;
 const root = fileURLToPath(new URL("../..", import.meta.url));
@@ -15,6 +16,7 @@ interface Finding {
 
 function* typescriptFiles(path: string): Generator<string> {
   if (!existsSync(path)) return;
+  if (statSync(path).isFile()) return yield path;
   for (const entry of readdirSync(path, { withFileTypes: true })) {
     const inner = join(path, entry.name);
     if (entry.isDirectory() && !inner.endsWith(join("repository", "gates")) && entry.name !== "node_modules")
@@ -162,10 +164,9 @@ const ownTimeLimit: Rule = (node) =>
 
 function* silencedGates(source: ts.SourceFile): Generator<Finding> {
   for (const [index, line] of source.text.split("\n").entries()) {
-    const silenced =
-      /(?:\/\/|\/\*)\s*(@ts-(?:ignore|nocheck)|biome-ignore\S*\s+(?:lint\/plugin|lint\/style\/noRestricted)\S*)/.exec(
-        line,
-      );
+    const silenced = /(?:\/\/|\/\*)\s*(@ts-(?:ignore|nocheck)|biome-ignore\S*\s+lint\/style\/noRestricted\S*)/.exec(
+      line,
+    );
     if (silenced !== null) yield { line: index + 1, text: `${silenced[1]} silences a gate that has no exceptions` };
   }
 }
@@ -179,6 +180,7 @@ function check(path: string): readonly Finding[] {
   const rules = [
     isShipped && longFunction,
     isShipped && denseStatement,
+    isShipped && isPureSource(place.replace(/^.*\/(?=src\/)/, "")) && unsteadyResult,
     isTest && waivedTest,
     isTestCode && ownTimeLimit,
   ].filter((rule) => rule !== false);

@@ -31,6 +31,12 @@ export function lintFiles(files) {
   );
 }
 
+/** Checks the style rules that the linter can't. */
+export function checkStyle(files) {
+  const checked = files.filter((file) => /\.tsx?$/.test(file) && !file.startsWith("test/repository/gates/"));
+  return checked.length === 0 || node("scripts/gates/check-style.ts", ...checked);
+}
+
 /** Whether tsconfig.test.json checks a file. The projects in src check the other ones. */
 export const isOutsideProjects = (file) =>
   /\.test(-d)?\.ts$|\/test-support\/.*\.ts$|^(test|bench|scripts)\/.*\.ts$|^vitest\.config\.ts$/.test(file) &&

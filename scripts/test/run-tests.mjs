@@ -12,7 +12,13 @@ import { showProgress } from "./progress.mjs";
 import { costOfFile } from "./rotation.mjs";
 import { fromRoot, projectOf } from "./test-files.mjs";
 
-const rounds = [[["processes"], ["pure", "commands"]], [["load"]], [["web"]]];
+const usualRounds = [[["processes"], ["pure", "commands"]], [["load"]], [["web"]]];
+
+/** Each further worker of a project loads and optimizes its modules again, which is a tenth of the fast tests' work. */
+export const oneWorkerEach = {
+  rounds: [[["processes"], ["pure"], ["commands"]], [["load"]], [["web"]]],
+  options: { fileParallelism: false },
+};
 
 /** A fault of the studio can make every test wait for its limit, for hours in all. */
 const limitsOf = ([{ file }]) => (projectOf(file) === "web" ? { bail: 4 } : {});
@@ -94,7 +100,7 @@ function inOrder(picks, { bail = 0 }) {
  * Runs picks. `options` go to Vitest, and `variables` into the tests' environment. `onFile` receives the result of each
  * file. Resolves with `ok`, the lines of a `summary`, and the results of the files that have `ended`.
  */
-export async function runTests({ picks, options = {}, variables = {}, onFile = () => {} }) {
+export async function runTests({ picks, rounds = usualRounds, options = {}, variables = {}, onFile = () => {} }) {
   const files = inOrder(merged(picks.filter(({ file }) => existsSync(join(root, file)))), options);
   const env = environmentOf(files, variables);
   const results = { fileCount: files.length, passed: 0, failures: [], ended: [] };

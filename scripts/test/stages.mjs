@@ -23,7 +23,7 @@ const stages = [
   },
   {
     name: "style",
-    run: () => node("--import", "tsx", "scripts/gates/check-style.ts"),
+    run: () => node("scripts/gates/check-style.ts"),
     remedy: "each line above names the place and the rule of CONTRIBUTING.md.",
   },
   {

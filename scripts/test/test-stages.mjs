@@ -1,8 +1,9 @@
 // The stages that run tests.
+import { availableParallelism } from "node:os";
 import { corePicks } from "./core.mjs";
 import { saveCosts, storedCosts } from "./costs.mjs";
 import { firstSeedOf, rotationNumber, roundOf, slicesOf } from "./rotation.mjs";
-import { runTests } from "./run-tests.mjs";
+import { oneWorkerEach, runTests } from "./run-tests.mjs";
 import { isFast, needsAllCores, needsLargeTools, testFiles } from "./test-files.mjs";
 
 async function runMeasured(name, selection) {
@@ -27,7 +28,12 @@ export const seededStage = (name, picksOf) => ({
 
 export const fastStage = {
   name: "tests",
-  run: () => runMeasured("tests", { picks: corePicks().filter(({ file }) => isFast(file)) }),
+  run: () =>
+    runMeasured("tests", {
+      picks: corePicks().filter(({ file }) => isFast(file)),
+      // Three lanes already keep this many cores busy.
+      ...(availableParallelism() <= 3 && oneWorkerEach),
+    }),
 };
 
 const restOfCore = () => corePicks().filter(({ file }) => !isFast(file));

@@ -479,6 +479,7 @@ export const service = {
     sources: ["src/service/host/repair/"],
     works: [
       "test/e2e/damage/kill.slow.test.ts: two replicas of three elect a leader",
+      "test/programs/store/brief.slow.test.ts",
       "test/programs/store/kills.slow.test.ts: if only processes were killed",
     ],
     refuses: "test/e2e/damage/kill.slow.test.ts: an unreadable last write makes the vote doubtful",

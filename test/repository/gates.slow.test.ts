@@ -48,8 +48,7 @@ describe("lint", () => {
   /** Creates a small project with the real lint configuration, and the examples in one folder of src. */
   function project(folderName: string): string {
     const folder = temporaryFolder();
-    for (const file of ["biome.json", ".gitignore", "scripts/gates/determinism.grit"])
-      cpSync(join(root, file), join(folder, file), { recursive: true });
+    for (const file of ["biome.json", ".gitignore"]) cpSync(join(root, file), join(folder, file), { recursive: true });
     cpSync(join(gates, "lint"), join(folder, "src", folderName), { recursive: true });
     return folder;
   }
@@ -71,7 +70,7 @@ describe("lint", () => {
 
   it("lint rejects exactly the marked lines in a pure folder", () => {
     const expected = examples.flatMap((file) => expectedFindings(join(gates, "lint"), file));
-    expect(expected.length).toBeGreaterThan(25);
+    expect(expected.length).toBeGreaterThan(15);
     expect([...new Set(findings(project("model")))].sort()).toEqual([...expected].sort());
   });
 
@@ -110,7 +109,7 @@ describe("lint", () => {
 
   it("lint allows the clock and node: modules in src/service/host", () => {
     const found = findings(project("service/host")).join("\n");
-    expect(found).not.toMatch(/plugin|noRestrictedGlobals/);
+    expect(found).not.toMatch(/noRestrictedGlobals/);
     expect(found).toMatch(/imports\.ts:4 lint\/style\/noRestrictedImports/);
   });
 
@@ -215,9 +214,9 @@ describe("folder dependencies", () => {
 
   it("the linter keeps clocks and randomness out of every pure project", () => {
     const { overrides } = JSON.parse(readFileSync(join(root, "biome.json"), "utf8")) as {
-      readonly overrides: readonly { readonly includes: readonly string[]; readonly plugins?: readonly string[] }[];
+      readonly overrides: readonly { readonly includes: readonly string[] }[];
     };
-    const { includes } = overrides.find(({ plugins }) => plugins?.some((path) => path.includes("determinism")))!;
+    const { includes } = overrides.find((override) => JSON.stringify(override).includes("noRestrictedGlobals"))!;
     expect(pure.filter((project) => !includes.includes(`src/${project}/**`))).toEqual([]);
   });
 });
@@ -238,8 +237,7 @@ describe("types", () => {
 });
 
 describe("style", () => {
-  const checkStyle = (folder: string) =>
-    run(root, join(root, "node_modules/tsx/dist/cli.mjs"), "scripts/gates/check-style.ts", folder);
+  const checkStyle = (folder: string) => run(root, "scripts/gates/check-style.ts", folder);
 
   it("the style check reports exactly the violations in the examples", () => {
     const { status, output } = checkStyle("test/repository/gates/style");
@@ -253,6 +251,9 @@ describe("style", () => {
       "test/repository/gates/style/src/dense.ts:6 a comma operator: do one thing per line",
       "test/repository/gates/style/src/hidden-class.ts:2 a function has 77 lines, the limit is 70: extract a part of it",
       "test/repository/gates/style/src/long-function.ts:2 a function has 74 lines, the limit is 70: extract a part of it",
+      ...expectedFindings(root, "test/repository/gates/style/src/model/determinism.ts").map((place) =>
+        expect.stringMatching(new RegExp(`^${RegExp.escape(place)} .*(Math|locale|engines)`)),
+      ),
       "test/repository/gates/style/waived.test.ts:3 .skip in a test: tests must not be skipped, retried or expected to fail",
       "test/repository/gates/style/waived.test.ts:4 .only in a test: tests must not be skipped, retried or expected to fail",
       "test/repository/gates/style/waived.test.ts:5 .todo in a test: tests must not be skipped, retried or expected to fail",

@@ -38,7 +38,7 @@ const storeOf = (build: BuildName, busyMs: number): System =>
 
 export const current: System = storeOf("current", 20_000);
 
-/** Short enough for `npm test`. */
+/** Short enough for every change. */
 export const brief: System = storeOf("current", 1_000);
 
 /** Needs the build of release 0.3.0 in `releasedFolder`. */
