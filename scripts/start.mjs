@@ -7,7 +7,7 @@ import { commandParts, ensureParts, isBuilt, studioParts } from "./build/make.mj
 import { refuse, root } from "./build/setup.mjs";
 
 async function serveStudioOnceBuilt() {
-  process.stderr.write("quorate: building the studio beside the cluster; its address follows within a minute.\n");
+  process.stderr.write("quorate: building the studio beside the cluster. Its address will follow.\n");
   const script = join(root, "scripts", "build", "build-studio.mjs");
   const builder = spawn(process.execPath, [script], { stdio: ["ignore", 2, 2] });
   process.on("exit", () => builder.kill());

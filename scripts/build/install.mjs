@@ -59,7 +59,7 @@ function isInstalled(folder, isNeeded = () => true) {
 }
 
 function install(folder, what) {
-  process.stderr.write(`quorate: installing ${what} (up to half a minute, once) …\n`);
+  process.stderr.write(`quorate: installing ${what} (once) …\n`);
   // Without scripts: those of dependencies are not needed, and this package's own is what may have started this. npm hands its
   // options on to scripts: `npm publish --dry-run` would install nothing here.
   const fresh = ["--ignore-scripts", "--no-dry-run", "--no-global", "--no-package-lock-only"];
