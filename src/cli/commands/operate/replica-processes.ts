@@ -17,12 +17,15 @@ const killAfterMs = 10_000;
 const restartMs = 500;
 const restartMsMax = 30_000;
 
+/** Whether a replica that has exited is restarted, can be restarted by hand, or would fail again in the same way. */
+export type Restart = "automatic" | "manual" | "useless";
+
 /** Receives the events of replica processes. */
 export interface ReplicaProcessListener {
   /** A line of output. */
   readonly onLine: (id: NodeId, line: string) => void;
   /** A replica exited unexpectedly. */
-  readonly onEnd: (id: NodeId, how: string, isStartedAgain: boolean) => void;
+  readonly onEnd: (id: NodeId, how: string, restart: Restart) => void;
 }
 
 const nodeOptionsFor = (file: string): readonly string[] => {
@@ -43,6 +46,7 @@ export class ReplicaProcesses {
   readonly #timers = new Set<NodeJS.Timeout>();
   readonly #pauses = new Map<NodeId, number>();
   #stopping = false;
+  #permanentExitCode: number | undefined;
 
   constructor(files: ReadonlyMap<NodeId, string>, restarts: boolean, listener: ReplicaProcessListener) {
     this.#files = files;
@@ -57,6 +61,11 @@ export class ReplicaProcesses {
   /** Number of running replicas. */
   get running(): number {
     return this.#children.size;
+  }
+
+  /** The exit code of the first replica that has failed in a way that no restart mends. */
+  get permanentExitCode(): number | undefined {
+    return this.#permanentExitCode;
   }
 
   /** Process ids of the running replicas. */
@@ -110,9 +119,13 @@ export class ReplicaProcesses {
   #ended(id: NodeId, how: string, code: number | null): void {
     this.#children.delete(id);
     if (this.#stopping) return;
-    const isStartedAgain = this.#restarts && !permanentExitCodes.includes(code ?? 0);
-    this.#listener.onEnd(id, how, isStartedAgain);
-    if (!isStartedAgain) return;
+    if (code !== null && permanentExitCodes.includes(code)) {
+      this.#permanentExitCode ??= code;
+      this.#listener.onEnd(id, how, "useless");
+      return;
+    }
+    this.#listener.onEnd(id, how, this.#restarts ? "automatic" : "manual");
+    if (!this.#restarts) return;
     const pauseMs = this.#pauses.get(id) ?? restartMs;
     this.#pauses.set(id, Math.min(2 * pauseMs, restartMsMax));
     const timer = setTimeout(() => {

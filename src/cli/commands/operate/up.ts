@@ -268,11 +268,16 @@ const processesOf = ({ replicaFiles }: LocalCluster, restarts: boolean, phase: (
       const shown = shownLine(line, phase(), process.stderr.isTTY === true);
       if (shown !== null) complain(shown);
     },
-    onEnd: (id, how, isStartedAgain) => {
-      const again = isStartedAgain
-        ? "It will be restarted."
-        : `Restart it: ${startCommandOf(replicaFiles.get(id) ?? "")}`;
-      complain(`replica ${id} ${how}. ${again}`);
+    onEnd: (id, how, restart) => {
+      // The replica has said why it refuses to start, and what to do.
+      if (restart === "useless" && phase() === "starting") return;
+      const start = startCommandOf(replicaFiles.get(id) ?? "");
+      const advice = {
+        automatic: "It will be restarted.",
+        manual: `Restart it: ${start}`,
+        useless: `Correct the cause that it has named, then restart it: ${start}`,
+      };
+      complain(`replica ${id} ${how}. ${advice[restart]}`);
     },
   });
 
@@ -322,6 +327,7 @@ const run = async (cluster: LocalCluster, flags: UpFlags): Promise<number> => {
     await renew(cluster);
     processes.start();
     if (!(await announce(cluster, processes, flags, () => stop.isReceived))) {
+      if (processes.permanentExitCode !== undefined) return processes.permanentExitCode;
       complain("quorate: the replicas elected no leader; see their messages above.");
       return exitUnavailable;
     }
