@@ -74,9 +74,9 @@ export const acquireResources = async (options: NodeHostOptions, storage: Storag
       onTornTail: (file, bytes) => options.onEvent?.({ kind: "torn tail cut", file, bytes }),
     });
     signal?.throwIfAborted();
-    const records = await HostRecords.open(log);
+    const { damage, onDamage, hasOneCompiler = false } = repairOptionsOf(options);
+    const records = await HostRecords.open(log, hasOneCompiler);
     const { files } = storage;
-    const { damage, onDamage } = repairOptionsOf(options);
     const fileStore =
       files.readNow &&
       (await NodeFileStore.open({

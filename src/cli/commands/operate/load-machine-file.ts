@@ -1,9 +1,7 @@
 import { existsSync, realpathSync } from "node:fs";
-import { join } from "node:path";
-import { lacksCompilerMarkIn } from "../../../service/host/directory/directory-identity.ts";
+import { lastCompilerOf } from "../../../service/host/directory/last-compiler.ts";
 import { DirectoryRefusedError } from "../../../service/host/errors.ts";
 import { nodeFiles } from "../../../service/host/files/node-files.ts";
-import { readingCopies } from "../../../service/host/repair/found-superblock.ts";
 import { oneCompilerFeature } from "../../../service/host/transport/features.ts";
 import { replicatedService, type StateMachine } from "../../../service/replication/index.ts";
 import type { AnyService } from "../../../service/server/index.ts";
@@ -33,22 +31,22 @@ const serviceIn = (exports: readonly unknown[], file: string): AnyService => {
   throw usage(`${file} exports no state machine: an object with name, version, init, apply and query`);
 };
 
-/** @throws DirectoryRefusedError if the log of a directory without the compiler's mark might replay to another state. */
+/** @throws DirectoryRefusedError if a log that was applied under another compiler might replay to another state. */
 const checkOlderLog = (directory: string, file: string): void => {
   const edits = existsSync(file) ? editsForOlderLog(realpathSync(file)) : [];
   if (edits.length === 0) return;
   throw new DirectoryRefusedError(
-    `${directory} was written by a release that compiled your state machine differently, so its log might replay to another state. The directory is unchanged. To keep the old behaviour, make these edits for every replica, and start again. ${edits.join(" ")}`,
+    `${directory} was last used by an older release or by an embedded replica, which compiled your state machine differently. So its log might replay to another state. The directory is unchanged. If an application ran a build of your state machine, name the built file as "machine". Otherwise, to keep the old behaviour, make these edits for every replica, and start again. ${edits.join(" ")}`,
   );
 };
 
 const loadFor = async (directory: string, file: string): Promise<AnyService & ServedService> => {
-  const isOlder = await lacksCompilerMarkIn(await readingCopies(nodeFiles, directory), directory);
+  const last = await lastCompilerOf(nodeFiles, directory);
   // Check also if loading fails, since the difference may be the cause.
-  const exports = await importStateMachine(file).finally(() => isOlder && checkOlderLog(directory, file));
-  const service = serviceIn(exports, file);
+  const exports = await importStateMachine(file).finally(() => last === "other" && checkOlderLog(directory, file));
+  const service = { ...serviceIn(exports, file), hasOneCompiler: true };
   // A new replica may get its log from members with the other compiler. If that matters, the feature keeps them away.
-  const needsFeature = !existsSync(join(directory, "log")) && editsForOlderLog(realpathSync(file)).length > 0;
+  const needsFeature = last === "none" && editsForOlderLog(realpathSync(file)).length > 0;
   return needsFeature ? { ...service, neededFeature: oneCompilerFeature } : service;
 };
 

@@ -19,11 +19,6 @@ export interface DirectoryIdentity {
    * one from before its first superblock.
    */
   readonly hasSuperblock?: true;
-  /**
-   * The file lacks `hasOneCompiler`, so its log may come from a state machine that was compiled otherwise than in the
-   * simulator. A replica with that other compiler ignores the mark, so that it can still open the directory.
-   */
-  readonly lacksCompilerMark?: true;
 }
 
 /**
@@ -119,25 +114,14 @@ export const featuresNeededIn = async (
   return Array.isArray(features) ? features : [];
 };
 
-/** Whether a directory has an identity without the mark `hasOneCompiler`. It changes nothing, so it needs no lock. */
-export const lacksCompilerMarkIn = async (
-  files: Pick<SmallFiles, "readSmall">,
-  directory: string,
-): Promise<boolean> => {
-  const path = join(directory, fileName);
-  const bytes = await files.readSmall(path);
-  return bytes !== null && parse(path, bytes)["hasOneCompiler"] !== true;
-};
-
 /** Records that the data needs these features. From then on, releases without them refuse the directory. */
 export const needFeatures = (
   files: SmallFiles,
   directory: string,
-  { cluster, member, directory: name, hasSuperblock, lacksCompilerMark }: Omit<DirectoryIdentity, "format">,
+  { cluster, member, directory: name, hasSuperblock }: Omit<DirectoryIdentity, "format">,
   features: readonly string[],
 ): Promise<void> => {
-  const hasOneCompiler = lacksCompilerMark ? undefined : true;
-  const fields = { cluster, member, directory: name, hasSuperblock, hasOneCompiler };
+  const fields = { cluster, member, directory: name, hasSuperblock };
   return files.writeSmall(
     join(directory, fileName),
     bytesOf(
@@ -181,8 +165,7 @@ export const identify = async (
   if (typeof content["directory"] !== "string")
     throw new DirectoryRefusedError(`${path} has no directory id: restore it from a copy.`);
   const superblock = content["hasSuperblock"] === true && ({ hasSuperblock: true } as const);
-  const compiler = content["hasOneCompiler"] !== true && ({ lacksCompilerMark: true } as const);
-  const identity = { cluster, member, directory: content["directory"], ...superblock, ...compiler };
+  const identity = { cluster, member, directory: content["directory"], ...superblock };
   if (content["format"] !== formatWithFeatures) return { format: directoryFormat, ...identity };
   return { format: formatWithFeatures, ...identity, features: neededFeatures(path, content) };
 };

@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { DirectoryLockedError, DirectoryRefusedError } from "../errors.ts";
 import { MemoryFiles } from "../files/memory-files.ts";
-import { type DirectoryMigration, identify, lacksCompilerMarkIn, needFeatures } from "./directory-identity.ts";
+import { type DirectoryMigration, identify, needFeatures } from "./directory-identity.ts";
 import { DirectoryLock, holderOfDirectory } from "./directory-lock.ts";
 import { holderAt } from "./lock-socket.ts";
 import { SocketFileLock } from "./socket-file-lock.ts";
@@ -194,16 +194,6 @@ describe("the identity file of a data directory", () => {
     );
   });
 
-  it("a new directory has the mark of the compiler, and a new feature does not add it to an older one", async () => {
-    const files = new MemoryFiles();
-    await identify(files, "new", "bank", 2);
-    expect(await lacksCompilerMarkIn(files, "new")).toBe(false);
-    const old = '{"format":2,"cluster":"bank","member":2,"directory":"d"}';
-    files.contents.set("old/replica.json", { bytes: new TextEncoder().encode(old) });
-    await needFeatures(files, "old", await identify(files, "old", "bank", 2), ["features"]);
-    expect(await lacksCompilerMarkIn(files, "old")).toBe(true);
-  });
-
   it("a directory with a log but no identity file is refused", async () => {
     const files = new MemoryFiles();
     files.contents.set("data/log", { bytes: new Uint8Array(1) });
@@ -220,7 +210,7 @@ describe("the identity file of a data directory", () => {
       [1, (content) => content],
     ]);
     const identity = await identify(files, "data", "bank", 2, migrations);
-    expect(identity).toEqual({ format: 2, cluster: "bank", member: 2, directory: "d", lacksCompilerMark: true });
+    expect(identity).toEqual({ format: 2, cluster: "bank", member: 2, directory: "d" });
     expect(textOf(files, "data/replica.json.format-0")).toBe(old);
     expect(await identify(files, "data", "bank", 2)).toEqual(identity);
   });
@@ -229,13 +219,7 @@ describe("the identity file of a data directory", () => {
     const files = new MemoryFiles();
     const old = '{"format":1,"cluster":"bank","member":2,"directory":"d"}';
     files.contents.set("data/replica.json", { bytes: new TextEncoder().encode(old) });
-    expect(await identify(files, "data", "bank", 2)).toEqual({
-      format: 2,
-      cluster: "bank",
-      member: 2,
-      directory: "d",
-      lacksCompilerMark: true,
-    });
+    expect(await identify(files, "data", "bank", 2)).toEqual({ format: 2, cluster: "bank", member: 2, directory: "d" });
     expect(textOf(files, "data/replica.json.format-1")).toBe(old);
   });
 });

@@ -19,6 +19,11 @@ interface RecordLog {
 export const hostPath = "(host)";
 /** The record with the number of starts. */
 export const bootsRecord = "boots";
+/**
+ * The record with the number of starts, as of the last one whose state machine was compiled as in the simulator. Every
+ * release counts its starts, so any other start outdates this record, even if it does not know the record.
+ */
+export const oneCompilerRecord = "boots with one compiler";
 /** Number of boots that a directory remembers. */
 const bootsKept = 64;
 const tokenBytes = 4;
@@ -60,7 +65,7 @@ export class HostRecords {
    *
    * @throws DirectoryRefusedError if the directory must not be used any more.
    */
-  static async open(log: RecordLog): Promise<HostRecords> {
+  static async open(log: RecordLog, hasOneCompiler: boolean): Promise<HostRecords> {
     const own = log.image.get(hostPath);
     const records = own?.records ?? new Map<string, unknown>();
     const retired = records.get("retired");
@@ -74,7 +79,9 @@ export class HostRecords {
       [incarnation, randomBytes(tokenBytes).toString("hex")],
     ];
     const made = new HostRecords(log, records, boots, isUsed);
-    await made.#set({ [bootsRecord]: incarnation + 1, "boot tokens": boots });
+    // One frame holds the count and the mark, so that no crash separates them.
+    const mark = hasOneCompiler && { [oneCompilerRecord]: incarnation + 1 };
+    await made.#set({ [bootsRecord]: incarnation + 1, "boot tokens": boots, ...mark });
     return made;
   }
 

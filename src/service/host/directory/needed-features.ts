@@ -23,10 +23,7 @@ export class NeededFeatures {
   constructor(files: SmallFiles, directory: string, identity: DirectoryIdentity, featureOf: FeatureOf | undefined) {
     this.#files = files;
     this.#directory = directory;
-    // The caller has compared the compilers, or runs no compiled state machine, so the first write adds the mark.
-    const { lacksCompilerMark = false, ...marked } = identity;
-    this.#identity = marked;
-    this.#isDue = lacksCompilerMark;
+    this.#identity = identity;
     this.#featureOf = featureOf;
     this.#names = new Set(identity.features);
     this.#isRepairing = this.#names.delete(unfinishedRepair);

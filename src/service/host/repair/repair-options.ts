@@ -2,10 +2,12 @@ import type { FileDamage } from "../../../model/files/file-store.ts";
 import type { NodeHostOptions } from "../node-host-options.ts";
 import type { SmallFiles } from "./small-files.ts";
 
-/** Internal options about repair, which a server passes to its host. */
+/** Internal options about the data directory and its repair, which a server passes to its host. */
 export interface RepairOptions {
   /** There is no other member to repair from, so the start fails if synced writes are certainly lost. */
   readonly isAlone?: boolean;
+  /** The state machine is compiled as in the simulator, and the log is known to replay with it as before. */
+  readonly hasOneCompiler?: boolean;
   /** The file damage that ended the previous incarnation. */
   readonly damage?: FileDamage | undefined;
   /** Receives the file damage that ends this incarnation. */

@@ -188,6 +188,7 @@ export class ReplicaNode {
       ...withRepair(withObserver(withTimerSource(consensus, timers), observer), {
         ...this.#repairs.takeOptions(),
         isAlone: this.#options.raft?.isSurvivor === true || this.#members.isAlone,
+        hasOneCompiler: service.hasOneCompiler === true,
         onRewriting: (isRewriting) => this.#onRewriting(isRewriting),
         onFailing: () => this.detach(),
         onLocked: (files) => this.#members.saveTo(files),

@@ -13,6 +13,8 @@ export type AnyService = ReplicatedService<any, any, any, any, any>;
 export type ServedService = Pick<AnyService, "machine" | "options"> & {
   /** @internal A feature without which a replica would compute another state from the same log. */
   readonly neededFeature?: string;
+  /** @internal The state machine is compiled as in the simulator, and the log is known to replay with it as before. */
+  readonly hasOneCompiler?: boolean;
 };
 
 /** Options of a replica, in addition to its configuration file. */
