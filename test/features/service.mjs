@@ -181,7 +181,11 @@ export const service = {
     refuses: ["test/e2e/service/alarm.test.ts", "test/e2e/service/user-errors.test.ts"],
   },
   "store: logs from another compiler": {
-    sources: ["src/tools/user-files/compare-compilers"],
+    sources: [
+      "src/tools/user-files/compare-compilers",
+      "src/tools/user-files/hidden-loads",
+      "src/service/host/directory/last-compiler",
+    ],
     works: tests("test/e2e/cli/older-logs.slow.test.ts", "runs as in the simulator", "is compared only until"),
     refuses: "test/e2e/cli/older-logs.slow.test.ts: names an edit that keeps the old behaviour",
   },

@@ -1,30 +1,25 @@
 /*
- * A reader of stored data. A log from before the mark `hasOneCompiler` was applied by a state machine that was compiled
+ * A reader of stored data. A log without the mark of the one compiler was applied by a state machine that was compiled
  * differently: without tsconfig.json, except for `experimentalDecorators`; with its unused imports, if Node could
  * resolve them; and with packages before the aliases of `paths`. Under `--no-strip-types` it had no unused imports,
  * CommonJS in a .ts file was strict, and shadowing names were numbered.
  */
-import { dirname } from "node:path";
-import { fileURLToPath } from "node:url";
 import type { BuildOptions, TsconfigRaw } from "esbuild";
 import { compileFile } from "./compile-module.ts";
 import { withSyncEsbuild } from "./esbuild-service.ts";
-import { isUsersFile, libraryPath } from "./library-imports.ts";
+import { type HiddenLoads, hiddenLoadsOf, projectFilesMax, projectFoldersMax } from "./hidden-loads.ts";
+import { tsconfigFaultOf } from "./incomplete-tsconfig.ts";
+import { isUsersFile } from "./library-imports.ts";
+import { type LocatedImport, located, targetsOf } from "./literal-imports.ts";
 import { isDeclaredModule, staticImports } from "./module-format.ts";
-import { importedFiles, project, urlOfImport, urlOfImportInNode } from "./module-hooks.ts";
+import { importedFiles, project, urlOfImportInNode } from "./module-hooks.ts";
 import { isInPackage, needsCompiler } from "./module-path.ts";
-import { installedPackageOf, manifestOf } from "./package-sources.ts";
 
 type CompilerOptions = NonNullable<TsconfigRaw["compilerOptions"]>;
 type Side = "before" | "now";
 
-interface Import {
-  readonly specifier: string;
-  readonly path: string;
-}
-
 /** The static imports of a file under both compilers, and the edits that its other code needs. */
-type ComparedFile = { readonly [side in Side]: readonly Import[] } & { readonly edits: readonly string[] };
+type ComparedFile = { readonly [side in Side]: readonly LocatedImport[] } & { readonly edits: readonly string[] };
 
 const stripsTypes = Boolean(process.features.typescript);
 const strictDirective = /^"use strict";\n/m;
@@ -42,17 +37,6 @@ const compileWith = (path: string, compilerOptions: CompilerOptions, options: Bu
   compileFile(path, { tsconfigRaw: { compilerOptions }, ...options });
 
 const specifiersIn = (code: string): readonly string[] => [...new Set(staticImports(code).map(({ n }) => n!))];
-
-/** Leaves out what can't change a state: missing modules, JSON, and the modules of Node and of this package. */
-const located = (specifiers: readonly string[], importer: string, urlOf = urlOfImport): readonly Import[] =>
-  specifiers.flatMap((specifier) => {
-    try {
-      const path = fileURLToPath(urlOf(specifier, importer));
-      return path.endsWith(".json") || libraryPath(path, "") !== undefined ? [] : { specifier, path };
-    } catch {
-      return [];
-    }
-  });
 
 const fieldEdits = (path: string, code: string, settings: CompilerOptions): readonly string[] => {
   const sloppy = (text: string): string => text.replace(strictDirective, "");
@@ -109,25 +93,33 @@ const compareTypeScript = (path: string): ComparedFile => {
 
 const isFollowed = (path: string): boolean => isUsersFile(path) || needsCompiler(path);
 
-const specifiersOf = (path: string, isStatic: boolean): readonly string[] =>
-  (isFollowed(path) ? project.importsOf(path) : [])
-    .filter(({ kind }) => (kind === "import-statement") === isStatic)
-    .map(({ specifier }) => specifier);
+/** The files of a `require` or `import()`, which may run later, in a command. */
+const lateImportsOf = (path: string): readonly string[] =>
+  (isFollowed(path) ? project.importsOf(path) : []).flatMap((one) =>
+    one.kind === "import-statement" ? [] : targetsOf(one, path),
+  );
 
 const compareFile = (path: string): ComparedFile => {
-  const imports = located(specifiersOf(path, true), path);
+  const written = isFollowed(path) ? project.importsOf(path).filter(({ kind }) => kind === "import-statement") : [];
+  const specifiers = written.map(({ specifier }) => specifier);
+  const imports = located(specifiers, path);
   // A file that does not compile has never run.
   if (/\.[cm]?ts$/.test(path) && project.compiledSoFar(path) !== undefined) return compareTypeScript(path);
   return { before: imports, now: imports, edits: isFollowed(path) ? aliasEdits(path) : [] };
 };
 
-/** Whether the top level of a file may do more than declare things. What it imports does not count. */
+/**
+ * Whether the top level of a file may do more than declare things. What it imports does not count. Node runs all code,
+ * so claims such as `@__PURE__` or `"sideEffects": false` count for nothing.
+ */
 const hasEffects = (path: string): boolean => {
-  if (!isFollowed(path)) return Object(manifestOf(installedPackageOf(path) ?? dirname(path))).sideEffects !== false;
+  if (!isFollowed(path)) return true;
   try {
     // In this format, the exports are one list at the end. Without it, esbuild drops all that only declares something.
-    const code = compileFile(path, { format: "esm", keepNames: false }).replace(/^export \{[^}]*\};$/m, "");
+    const plain = { format: "esm", keepNames: false, ignoreAnnotations: true, jsxSideEffects: true } as const;
+    const code = compileFile(path, { ...plain, legalComments: "none" }).replace(/^export \{[^}]*\};$/m, "");
     const own = staticImports(code).reduceRight((text, { ss, se }) => text.slice(0, ss) + text.slice(se), code);
+    // The only annotations that are left are those that esbuild has proved itself, as for an enum.
     const options = { format: "iife", treeShaking: true, minify: true, legalComments: "none" } as const;
     const shaken = withSyncEsbuild(({ transformSync }) => transformSync(own, options)).code;
     return shaken.replace('"use strict";', "").trim() !== "(()=>{})();";
@@ -139,28 +131,46 @@ const hasEffects = (path: string): boolean => {
 class Comparison {
   readonly files = new Map<string, ComparedFile>();
   readonly #effects = new Map<string, boolean>();
+  readonly #roots = new Set<string>();
+  #runsAlike = true;
+
+  /** Compares what a load of this file runs, at once or later. */
+  add(root: string): void {
+    const roots = new Set([root]);
+    for (const next of roots) {
+      if (this.#roots.has(next)) continue;
+      this.#roots.add(next);
+      const before = this.#order(next, "before");
+      const now = this.#order(next, "now");
+      this.#runsAlike &&= `${before}` === `${now}` || `${this.#withEffects(before)}` === `${this.#withEffects(now)}`;
+      for (const path of [...new Set([...before, ...now])].flatMap(lateImportsOf)) roots.add(path);
+    }
+  }
+
+  edits(): readonly string[] {
+    const all = [...this.files].flatMap(([path, { edits }]) => [
+      tsconfigFaultOf(path) ?? [],
+      edits,
+      this.#runsAlike ? [] : this.#importEdits(path),
+    ]);
+    return [...new Set(all.flat())];
+  }
 
   /** The files in the order in which an import of `root` runs them. */
-  order(root: string, side: Side, seen = new Set<string>()): readonly string[] {
+  #order(root: string, side: Side, seen = new Set<string>()): readonly string[] {
     if (seen.has(root)) return [];
     seen.add(root);
     if (!this.files.has(root)) this.files.set(root, compareFile(root));
-    return [...this.files.get(root)![side].flatMap(({ path }) => this.order(path, side, seen)), root];
-  }
-
-  runsAlike(root: string): boolean {
-    const before = this.order(root, "before");
-    const now = this.order(root, "now");
-    return `${before}` === `${now}` || `${this.#withEffects(before)}` === `${this.#withEffects(now)}`;
+    return [...this.files.get(root)![side].flatMap(({ path }) => this.#order(path, side, seen)), root];
   }
 
   /** The edits that give a file the imports that it had, in their order. */
-  importEdits(path: string): readonly string[] {
+  #importEdits(path: string): readonly string[] {
     const file = this.files.get(path)!;
-    const names = (imports: readonly Import[]): readonly string[] =>
+    const names = (imports: readonly LocatedImport[]): readonly string[] =>
       imports.map(({ specifier }) => JSON.stringify(specifier));
     const mattering = (side: Side): readonly string[] =>
-      names(file[side].filter((one) => this.#withEffects(this.order(one.path, side)).length > 0));
+      names(file[side].filter((one) => this.#withEffects(this.#order(one.path, side)).length > 0));
     const before = mattering("before");
     const now = mattering("now");
     const edits = now
@@ -177,22 +187,21 @@ class Comparison {
   }
 }
 
+const editForLargeProject = ({ loader }: HiddenLoads): string =>
+  `${loader} can load any file, and the project has more than ${projectFilesMax} TypeScript files or ${projectFoldersMax} folders to compare: use only imports with literal paths, or move the state machine and its files to a folder with its own package.json.`;
+
 /**
  * The edits after which a state machine behaves as it did under the other compiler. It needs none if the compilers'
  * outputs can't behave differently. Call it after its file was loaded, with its real path.
  */
 export const editsForOlderLog = (file: string): readonly string[] => {
-  const comparison = new Comparison();
-  let runsAlike = true;
   // Only the loader knows the files that were imported by a computed path.
-  for (const path of [file, ...importedFiles, ...project.compiledFiles].filter(isFollowed))
-    if (!comparison.files.has(path)) runsAlike = comparison.runsAlike(path) && runsAlike;
-  // A `require` or `import()` may run later, in a command. This loop also visits the files that it adds.
-  for (const importer of comparison.files.keys())
-    for (const { path } of located(specifiersOf(importer, false), importer))
-      runsAlike = comparison.runsAlike(path) && runsAlike;
-  return [...comparison.files].flatMap(([path, { edits }]) => [
-    ...edits,
-    ...(runsAlike ? [] : comparison.importEdits(path)),
-  ]);
+  const loaded = [file, ...importedFiles, ...project.compiledFiles].filter(isFollowed);
+  const comparison = new Comparison();
+  for (const path of loaded) if (!comparison.files.has(path)) comparison.add(path);
+  const hidden = hiddenLoadsOf([...comparison.files.keys()]);
+  if (hidden?.candidates === null) return [editForLargeProject(hidden)];
+  // Each of these may be loaded on its own, also if another one imports it. The loaded files don't run again.
+  for (const path of new Set(hidden?.candidates).difference(new Set(importedFiles))) comparison.add(path);
+  return comparison.edits();
 };

@@ -11,6 +11,7 @@ import { type ImportSpecifier, parse } from "es-module-lexer/minimal";
 import type { TransformOptions, TransformResult } from "esbuild";
 import { builtMapOf, inlineMapComment, mapComment } from "./built-map.ts";
 import { withSyncEsbuild } from "./esbuild-service.ts";
+import { checkTsconfig } from "./incomplete-tsconfig.ts";
 import { isUsersFile } from "./library-imports.ts";
 import { packageType } from "./module-format.ts";
 import { project } from "./module-hooks.ts";
@@ -160,6 +161,7 @@ const compileJavaScriptModule = (path: string, text: string): ProgramFile => {
 /** Compiles a file by Node's rules, and by those of tsx if it is TypeScript. */
 export const compileForPrograms = (path: string): ProgramFile => {
   if (needsCompiler(path)) {
+    checkTsconfig(path);
     const { format, source } = project.compile(path);
     if (format === "module") return asModule(path, source);
     const map = Buffer.from(inlineMap.exec(source)![1]!, "base64").toString();

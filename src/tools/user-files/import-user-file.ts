@@ -1,13 +1,15 @@
 import { existsSync, realpathSync } from "node:fs";
 import nodeModule, { createRequire } from "node:module";
 import { dirname, isAbsolute, relative } from "node:path";
-import { pathToFileURL } from "node:url";
+import { fileURLToPath, pathToFileURL } from "node:url";
 import { missing, usage } from "../errors/cli-error.ts";
 import { readSource, sourceHash } from "../package/source-hash.ts";
 import { diagnose } from "./build-bundle.ts";
 import { startSyncEsbuild } from "./esbuild-service.ts";
+import { checkTsconfig, checkTsconfigOfReplica } from "./incomplete-tsconfig.ts";
 import { announceCode } from "./late-code.ts";
-import { libraryPath } from "./library-imports.ts";
+import { isUsersFile, libraryPath } from "./library-imports.ts";
+import { literalFiles } from "./literal-imports.ts";
 import { loadError } from "./load-error.ts";
 import { importedFiles, load, project, resolve } from "./module-hooks.ts";
 import { mayImport } from "./module-path.ts";
@@ -26,6 +28,7 @@ export interface UserModule {
 const { cache: requireCache } = createRequire(import.meta.url);
 const modules = new Map<string, UserModule>();
 let isRegistered = false;
+let checksTsconfigs = false;
 
 /** The hooks rely on the way Node loads modules. */
 const requireNode = (): void => {
@@ -42,6 +45,18 @@ const registerHooks = (): void => {
   isRegistered = true;
   nodeModule.registerHooks({ resolve, load });
   process.setSourceMapsEnabled(true);
+};
+
+/** From now on, a file does not load if its code may depend on settings that its tsconfig.json fails to extend. */
+const checkTsconfigs = (): void => {
+  if (checksTsconfigs) return;
+  checksTsconfigs = true;
+  nodeModule.registerHooks({
+    load(url, context, next) {
+      if (url.startsWith("file:")) checkTsconfig(fileURLToPath(url));
+      return next(url, context);
+    },
+  });
 };
 
 /** Lets this thread load users' files in a simulation. Needs the globals that a simulation forbids. */
@@ -123,6 +138,7 @@ const noteRequire = (specifier: string, importer: string): void => {
 
 const runAndHash = async (path: string): Promise<UserModule> => {
   registerLoader();
+  checkTsconfigs();
   if (required === undefined) onRequire(noteRequire);
   const files = new Set<string>();
   required = files;
@@ -151,9 +167,9 @@ export const importUserFile = (path: string, shown: string): Promise<UserModule>
     return module;
   });
 
-const importValues = (path: string, register: () => void): Promise<readonly unknown[]> =>
+const importValues = (path: string, prepare: (real: string) => void): Promise<readonly unknown[]> =>
   loading(path, path, async (real) => {
-    register();
+    prepare(real);
     const namespace = await run(real);
     return [...Object.values(namespace), ...Object.values(commonJsExports(real, namespace) ?? {})];
   });
@@ -162,7 +178,16 @@ const importValues = (path: string, register: () => void): Promise<readonly unkn
  * Runs the file of a replica's state machine. Returns its exports in Node's order, which decides which one is used if
  * several qualify. A replica keeps its globals, so esbuild starts only if a file needs it.
  */
-export const importStateMachine = (path: string): Promise<readonly unknown[]> => importValues(path, registerHooks);
+export const importStateMachine = (path: string): Promise<readonly unknown[]> =>
+  importValues(path, (real) => {
+    registerHooks();
+    checkTsconfigs();
+    // A file that a command requires must fail now. Later, this replica alone would skip that command.
+    for (const file of literalFiles([real], isUsersFile)) checkTsconfigOfReplica(file);
+  });
 
-/** Runs a user's file without hashing it, and returns its exports. */
+/**
+ * Runs a teacher's file without hashing it, and returns its exports. It may lie in a student's project, so an incomplete
+ * tsconfig.json does not stop it.
+ */
 export const importExports = (path: string): Promise<readonly unknown[]> => importValues(path, registerLoader);

@@ -4,12 +4,17 @@ import { type ImportSpecifier, parse } from "es-module-lexer/minimal";
 import { readSource } from "../package/source-hash.ts";
 import { withSyncEsbuild } from "./esbuild-service.ts";
 
+/** The folder of the package.json that applies to a folder. */
+export const packageFolderOf = (folder: string): string | undefined => {
+  if (basename(folder) === "node_modules") return undefined;
+  if (existsSync(join(folder, "package.json"))) return folder;
+  return dirname(folder) === folder ? undefined : packageFolderOf(dirname(folder));
+};
+
 /** The field `type` of the package.json that applies to a folder. */
 export const packageType = (folder: string): unknown => {
-  if (basename(folder) === "node_modules") return undefined;
-  const manifest = join(folder, "package.json");
-  if (existsSync(manifest)) return JSON.parse(readSource(folder, manifest).text).type;
-  return dirname(folder) === folder ? undefined : packageType(dirname(folder));
+  const root = packageFolderOf(folder);
+  return root && JSON.parse(readSource(root, join(root, "package.json")).text).type;
 };
 
 /** The `import` and `export … from` statements of JavaScript. */

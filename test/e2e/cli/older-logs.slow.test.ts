@@ -1,11 +1,17 @@
-// The first start on a directory without the compiler's mark. `before` is what a replica of 0.6.0 computes.
+// A start on a directory that another compiler has used last. `before` is what a replica of 0.6.0 computes.
+import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, readFileSync, rmSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
-import { afterAll, describe, expect, it } from "vitest";
+import { text } from "node:stream/consumers";
+import { fileURLToPath } from "node:url";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { connect } from "../../../src/entries/client.ts";
+import { replicatedService } from "../../../src/entries/machines.ts";
+import { serve as embed } from "../../../src/entries/node.ts";
+import { previousRelease, unpack } from "../../released/release.ts";
 import { type Files, writeFiles } from "../../support/project.ts";
-import { type Finished, quorate, scratchFolder, startQuorate } from "./command.ts";
+import { command, type Finished, quorate, scratchFolder } from "./command.ts";
 import { contentOf } from "./folder-content.ts";
 
 const scratch = scratchFolder();
@@ -24,12 +30,27 @@ const configuration = JSON.stringify({
   security: { kind: "open" },
 });
 
+const shape = { name: "fees", version: 1, init: () => ({}), apply: () => 0, query: () => null };
+
+/** An embedded replica compares nothing, so it leaves its directory as an older release would. */
+const runEmbedded = async (config: string): Promise<void> => {
+  const replica = await embed(replicatedService(shape), { config, onEvent: () => undefined });
+  await replica.close();
+};
+
+const template = join(scratch, "template");
+beforeAll(async () => {
+  writeFiles(template, { "config.json": configuration });
+  await runEmbedded(join(template, "config.json"));
+  // These files are large, and only hold free space.
+  rmSync(join(template, "data", "reserve"), { recursive: true, force: true });
+});
+
 /** A project whose machine.ts prints the `result` of main.ts. It exports no state machine, so a start ends early. */
 const olderProject = (files: Files): string => {
   const folder = join(scratch, `${++projects}`);
+  cpSync(template, folder, { recursive: true });
   writeFiles(folder, {
-    "config.json": configuration,
-    "data/replica.json": '{ "format": 2, "cluster": "shop", "member": 0, "directory": "d" }',
     "machine.ts": 'import { result } from "./main.ts"; console.log("<" + result + ">");',
     "list.ts": "export const result: string[] = [];",
     ...files,
@@ -58,6 +79,8 @@ const mode = 'try { Object.freeze({ a: 1 }).a = 2; exports.result = "sloppy"; } 
 const shadowing = (name: string): string =>
   `new Map(); const f = () => { class ${name} {} return ${name}.name; };\nexport const result = f();`;
 
+const fields = "export class State { owner?: string }";
+
 interface Difference {
   readonly files: Files;
   readonly nodeOptions?: string;
@@ -66,6 +89,19 @@ interface Difference {
   /** The files after the edit that the message names. */
   readonly edited: Files;
 }
+
+/** `main` can load rules/later.ts in a command, and no literal import shows that. */
+const hiddenLoad = (main: string, files: Files = {}): Difference => ({
+  files: {
+    "main.ts": `${main}\nexport const result = 1;`,
+    "rules/later.ts": fields,
+    ...files,
+    ...tsconfig({ target: "es2020" }),
+  },
+  before: "1",
+  message: "later.ts has class fields",
+  edited: tsconfig({ target: "es2020", useDefineForClassFields: true }),
+});
 
 const differences: { readonly [name: string]: Difference } = {
   "class fields under an older target": {
@@ -125,12 +161,53 @@ const differences: { readonly [name: string]: Difference } = {
   "a file that only a command requires": {
     files: {
       "main.ts": 'export const later = () => require("./later"); export const result = 1;',
-      "later.ts": "export class State { owner?: string }",
+      "later.ts": fields,
       ...tsconfig({ target: "es2020" }),
     },
     before: "1",
     message: "later.ts has class fields",
     edited: tsconfig({ target: "es2020", useDefineForClassFields: true }),
+  },
+  "a file that a command requires by a computed path": hiddenLoad(
+    'export const later = (name: string) => require("./rules/" + name);',
+  ),
+  "a file that a command loads with a require of another name": hiddenLoad(
+    `import { createRequire } from "node:module"; const load = createRequire(import.meta.url);
+export const later = () => load("./rules/later.ts");`,
+  ),
+  "a file that a package loads for a command": hiddenLoad('export { load } from "loader";', {
+    "node_modules/loader/index.js": 'exports.load = (path) => require("./inner.js")(path);',
+    "node_modules/loader/inner.js": "module.exports = (path) => require(path);",
+  }),
+  "a file of another package that a command requires by a computed path": hiddenLoad("", {
+    "config.json": configuration.replace("machine.ts", "app/machine.ts"),
+    "app/package.json": "{}",
+    "app/machine.ts": 'export const later = (name: string) => require("../rules/" + name); console.log("<1>");',
+  }),
+  "an unused import whose effect is annotated as pure": {
+    files: { "main.ts": unusedImport, "a.ts": plugin("a").replace("= result", "= /* @__PURE__ */ result") },
+    before: "a",
+    message: 'begin it with `import "./a.ts";`.',
+    edited: { "main.ts": `import "./a.ts"; ${unusedImport}` },
+  },
+  "an unused import of a package that claims to have no effects": {
+    files: {
+      "main.ts": 'import { a } from "fees"; export const result = globalThis.fee;',
+      "node_modules/fees/package.json": '{ "sideEffects": false }',
+      "node_modules/fees/index.js": "exports.a = globalThis.fee = 3;",
+    },
+    before: "3",
+    message: 'begin it with `import "fees";`.',
+    edited: { "main.ts": 'import "fees"; export const result = globalThis.fee;' },
+  },
+  "a project that is too large to compare": {
+    files: {
+      "main.ts": "export const later = (name: string) => require(name); export const result = 1;",
+      ...Object.fromEntries(Array.from({ length: 1_000 }, (_, number) => [`web/${number}.ts`, ""])),
+    },
+    before: "1",
+    message: "main.ts can load any file, and the project has more than 1000 TypeScript files",
+    edited: { "main.ts": 'export const later = () => require("./web/7.ts"); export const result = 1;' },
   },
   "a file that fails without its unused import": {
     files: {
@@ -174,19 +251,38 @@ describe("a replica accepts an older directory", () => {
     const type = isVerbatim ? "type " : "";
     const folder = olderProject({
       "main.ts": `import { ${type}StateMachine } from "quorate"; import { ${type}Stats } from "node:fs";
-import { ${type}Order } from "./types.ts"; import { ${type}Limit } from "./limits.ts"; import { ${type}Pure } from "pure";
+import { ${type}Order } from "./types.ts"; import { ${type}Limit } from "./limits.ts";
 import { ${type}Plugin } from "./a.ts"; import "./user.ts";
 class Shop { fee = 3; } ${exportingList} export const shop = new Shop();`,
-      "types.ts": "export interface Order { id: number }",
+      "types.ts": "export interface Order { id: number } export enum Kind { Small }",
       "limits.ts":
         "export type Limit = 1; export const limits = new Map([[1, 2]]); export class Failure extends Error {}",
       "a.ts": `export type Plugin = 1; ${plugin("a")}`,
       "user.ts": 'import { a } from "./a.ts"; export const get = () => a;',
-      "node_modules/pure/package.json": '{ "sideEffects": false }',
-      "node_modules/pure/index.js": "exports.a = 1;",
       ...tsconfig({ target: "es2022", strict: true, verbatimModuleSyntax: isVerbatim }),
     });
     expectToPass(serve(folder), "a");
+  });
+
+  it("if only files differ that its state machine can't load", () => {
+    const folder = olderProject({
+      "main.ts": `import { umd } from "umd"; // We require(nothing).
+export const result = umd ?? "orders require an id"; export const later = () => require("./list.ts");`,
+      "node_modules/umd/index.js": 'exports.umd = typeof require === "function" && require("node:path").posix.sep;',
+      "web/page.ts": fields,
+      ...tsconfig({ target: "es2020" }),
+    });
+    expectToPass(serve(folder), "/");
+  });
+
+  it("if its state machine can load any file, and none differs", () => {
+    const folder = olderProject({
+      "main.ts": "export const later = (name: string) => require(name); export const result = 1;",
+      "web/page.ts": fields,
+      "web/broken.ts": "class {",
+      ...tsconfig({ target: "es2022" }),
+    });
+    expectToPass(serve(folder), "1");
   });
 
   it("if an unused import never ran, because of --no-strip-types", () => {
@@ -200,19 +296,20 @@ describe("a state machine with a field that its subclass declares again", () => 
 class ShopRules extends Rules { fee!: number; }
 export const machine = { name: "fees", version: 1, init: () => ({ sum: 0 }), query: () => null,
   apply: (state: { sum: number }) => (state.sum += new ShopRules().fee ?? 1) };`;
-  const shape = { name: "fees", version: 1, init: () => ({}), apply: () => 0, query: () => null };
   const assigning = tsconfig({ target: "es2021" });
   const defining = tsconfig({ target: "es2021", useDefineForClassFields: true });
-  const identityFile = (folder: string): string => join(folder, "data", "replica-0", "replica.json");
-  const identityIn = (folder: string) => JSON.parse(readFileSync(identityFile(folder), "utf8"));
+  const identityIn = (folder: string) =>
+    JSON.parse(readFileSync(join(folder, "data", "replica-0", "replica.json"), "utf8"));
 
-  /** Starts a cluster, and returns the sum of the fees after one more command. */
-  const nextSum = async (folder: string): Promise<unknown> => {
+  /** Starts a cluster, and returns the sum of the fees after one more command. Rejects with the exit code and stderr. */
+  const nextSum = async (folder: string, main = command): Promise<unknown> => {
     const data = join(folder, "data");
     const own = ["--machine", join(folder, "machine.ts")];
-    const { child, finished } = startQuorate(["up", "--replicas", "1", "--data", data, ...own, "--json"]);
+    const child = spawn(process.execPath, [main, "up", "--replicas", "1", "--data", data, ...own, "--json"]);
+    const finished = Promise.all([once(child, "close"), text(child.stderr)]);
     try {
-      await Promise.race([once(child.stdout!, "data"), finished.then(({ stderr }) => Promise.reject(stderr))]);
+      const failed = finished.then(([[status], stderr]) => Promise.reject({ status, stderr }));
+      await Promise.race([once(child.stdout, "data"), failed]);
       await using client = await connect(shape, { cluster: join(data, "cluster.json") });
       return await client.execute(1);
     } finally {
@@ -228,18 +325,94 @@ export const machine = { name: "fees", version: 1, init: () => ({ sum: 0 }), que
     expect(identityIn(folder).features).toContain("one compiler");
   });
 
-  it("is compared only until a start has marked its older directory", async () => {
+  /** `quorate up` adds no advice to the replica's. */
+  const refusal = {
+    status: 64,
+    stderr: expect.stringMatching(/^quorate: [^\n]*machine\.ts has class fields[^\n]*\n$/),
+  };
+
+  it("is compared only until a start has marked its older directory, and again after a return to 0.6.0", async () => {
+    const build = unpack(previousRelease, "build", join(scratch, "build"));
+    symlinkSync(fileURLToPath(new URL("../../../node_modules", import.meta.url)), join(build, "node_modules"));
+    const previous = join(build, "dist", "cli", "main.js");
     const folder = join(scratch, "older");
-    writeFiles(folder, { "machine.ts": machine, ...defining });
-    expect(await nextSum(folder)).toBe(1);
-    writeFileSync(identityFile(folder), JSON.stringify({ ...identityIn(folder), hasOneCompiler: undefined }));
-    writeFiles(folder, assigning);
-    await expect(nextSum(folder)).rejects.toContain("machine.ts has class fields");
+    writeFiles(folder, { "machine.ts": machine, ...assigning });
+    expect(await nextSum(folder, previous)).toBe(1);
+    await expect(nextSum(folder)).rejects.toEqual(refusal);
     writeFiles(folder, defining);
     expect(await nextSum(folder)).toBe(2);
     expect(identityIn(folder).features).not.toContain("one compiler");
     writeFiles(folder, assigning);
     // The whole log replays with the fee of today's program.
     expect(await nextSum(folder)).toBe(9);
+    expect(await nextSum(folder, previous)).toBe(4);
+    await expect(nextSum(folder)).rejects.toEqual(refusal);
+  });
+
+  it("is compared after an embedded replica has used its directory", async () => {
+    const folder = join(scratch, "embedded");
+    writeFiles(folder, { "machine.ts": machine, ...assigning });
+    expect(await nextSum(folder)).toBe(3);
+    await runEmbedded(join(folder, "data", "replica-0.json"));
+    await expect(nextSum(folder)).rejects.toEqual(refusal);
+  });
+});
+
+describe("a tsconfig.json that extends a missing file", () => {
+  const incomplete = '{ "extends": "@tsconfig/node16" }';
+  const message = 'tsconfig.json extends "@tsconfig/node16", which is missing: install or copy that file';
+  const plain = 'console.log("<1>"); export {};';
+  const withFields = `${fields} console.log("<1>");`;
+
+  /** A project in the folder `app`, without a data directory. */
+  const app = (files: Files): string => {
+    const folder = join(scratch, `${++projects}`, "app");
+    writeFiles(folder, { "package.json": "{}", "config.json": configuration, ...files });
+    return folder;
+  };
+
+  it.each<[string, Files, string]>([
+    ["it belongs to the project", { "tsconfig.json": incomplete, "machine.ts": plain }, message],
+    [
+      "it lies above the project, and the code depends on it",
+      { "../tsconfig.json": incomplete, "machine.ts": withFields },
+      "add a tsconfig.json to that project",
+    ],
+    [
+      "only a command requires a file that it applies to",
+      { "machine.ts": 'export const later = () => require("./a/a");', "a/a.ts": "", "a/tsconfig.json": incomplete },
+      message,
+    ],
+    [
+      "a file that it applies to is loaded by a computed path",
+      { "machine.ts": 'await import(["./a", "a.ts"].join("/"));', "a/a.ts": fields, "a/tsconfig.json": incomplete },
+      message,
+    ],
+    [
+      "the file is missing because of a cycle",
+      { "tsconfig.json": '{ "extends": "./tsconfig.json" }', "machine.ts": plain },
+      'extends "./tsconfig.json", which forms a cycle',
+    ],
+  ])("stops a replica if %s", (_, files, expected) => {
+    expect(serve(app(files))).toEqual({ status: 64, stdout: "", stderr: expect.stringContaining(expected) });
+  });
+
+  it.each<[string, Files]>([
+    ["it lies above the project, and no code depends on it", { "../tsconfig.json": incomplete, "machine.ts": plain }],
+    ["a nearer one applies", { "../tsconfig.json": incomplete, "tsconfig.json": "{}", "machine.ts": withFields }],
+    [
+      "it belongs to an installed package",
+      {
+        "machine.ts": 'import "a/a.ts";',
+        "node_modules/a/a.ts": withFields,
+        "node_modules/a/tsconfig.json": incomplete,
+      },
+    ],
+  ])("does not stop a replica if %s", (_, files) => expectToPass(serve(app(files)), "1"));
+
+  it("stops the simulator if the code depends on it, but not a teacher's exercise", () => {
+    const cwd = app({ "tsconfig.json": incomplete, "mine.ts": fields });
+    expect(quorate(["run", "mine.ts"], { cwd }).stderr).toContain(message);
+    expect(quorate(["exercise", "start", "./mine.ts"], { cwd }).stderr).toContain("must export one exercise");
   });
 });
