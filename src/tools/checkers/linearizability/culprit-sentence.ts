@@ -162,6 +162,10 @@ export class CulpritSentence<State, Input, Output> {
     return describeOperation(this.#specification, operation);
   }
 
+  #stateText(state: State): string {
+    return this.#specification.describeState?.(state) ?? describe(state);
+  }
+
   #withProcess(operation: Operation<Input, Output>): string {
     return distinctText(this.#specification, operation, this.#shown.operations, this.#locate);
   }
@@ -216,7 +220,7 @@ export class CulpritSentence<State, Input, Output> {
     const { name } = this.#specification;
     const { operations, before, earlier, best } = this.#shown;
     if (best.order.length === 0) {
-      const states = before.map((state) => describe(state)).join(" or ");
+      const states = before.map((state) => this.#stateText(state)).join(" or ");
       const others = earlier === undefined ? "that was called before it returned" : "from there on";
       return `${this.#subject} is impossible: at the start of this counterexample the ${name} holds ${states}, and no operation ${others} explains it`;
     }
@@ -224,7 +228,7 @@ export class CulpritSentence<State, Input, Output> {
     const order = orderText(best.order, (operation) => this.#named(operation));
     return (
       `${this.#subject} fits into no order of these ${operations.length} operations: ` +
-      `at best, after ${order}, the ${name} holds ${describe(best.after)}` +
+      `at best, after ${order}, the ${name} holds ${this.#stateText(best.after)}` +
       (latest === undefined || best.order.includes(latest) ? "" : ", and no later update makes it possible")
     );
   }

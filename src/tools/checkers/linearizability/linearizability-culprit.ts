@@ -94,7 +94,7 @@ const withDeadline = <State, Input, Output>(
     return specification.step(state, input, output);
   };
   // A specification may be an instance of a class, whose methods a plain copy would lose.
-  const methods = (["init", "apply", "describe"] as const).map((name) => [
+  const methods = (["init", "apply", "describe", "describeState"] as const).map((name) => [
     name,
     specification[name]?.bind(specification),
   ]);

@@ -42,7 +42,7 @@ class SpecificationGuard {
   }
 
   guarded(initial: unknown): RecordedSpecification {
-    const { init, step, keyOf, readOnly, describe: describeCustom } = this.#specification;
+    const { init, step, keyOf, readOnly, describe: describeCustom, describeState } = this.#specification;
     const specification = this.#specification;
     return {
       name: specification.name ?? "object",
@@ -64,6 +64,7 @@ class SpecificationGuard {
       describe: (input, output) =>
         this.#run("describe", input, () => describeCustom?.call(specification, input, output)) ??
         describeDefault(input, output),
+      ...(describeState && { describeState: describeState.bind(specification) }),
     };
   }
 

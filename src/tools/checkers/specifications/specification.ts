@@ -47,6 +47,8 @@ export interface Specification<State, Input, Output> {
   elementOf?(input: Input): string | number | undefined;
   /** Formats an operation for reports. `output` is `undefined` if it was not observed. */
   describe?(input: Input, output: Output | undefined): string;
+  /** Formats a state for the counterexample of a linearizability check. */
+  describeState?(state: State): string;
 }
 
 /** The state after an operation, and its output. */

@@ -70,6 +70,7 @@ export const completeOmissions = (exploration: Exploration): Omissions => {
   const omissions = vocabularyOmissions(exploration);
   const notes = [
     ...(leftOut.length === 0 ? [] : [`${leftOut.join(" and ")}, which the given bounds leave out`]),
+    ...(prepared.setup.notTried === undefined ? [] : [prepared.setup.notTried]),
     ...(local.hasBoundedCopies ? [waitingCopiesText] : []),
     ...(omissions.notTried === undefined ? [] : [omissions.notTried]),
   ];

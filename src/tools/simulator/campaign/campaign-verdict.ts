@@ -104,7 +104,7 @@ export const verdictOn = (
   const holds = (caveats: Caveats): Verdict => ({
     ...common,
     verdict: "holds",
-    ...withCaveat(caveats, untriedLies(prepared, totals, enumeration)),
+    ...withCaveat(withCaveat(caveats, prepared.setup.notTried ?? null), untriedLies(prepared, totals, enumeration)),
   });
   if (clause === null) return holds(kind === "liveness" ? livenessCaveats(prepared, enumeration) : {});
   // A very short campaign cannot be expected to inject every fault, so it only lists the missing ones.

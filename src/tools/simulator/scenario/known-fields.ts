@@ -45,6 +45,7 @@ export const setupFields: KnownOptions<Setup> = {
   patienceMs: true,
   adversary: true,
   adversaryIn: true,
+  notTried: true,
   dials: Object.fromEntries(dialNames.map((name) => [name, true])),
   bounds: { limits: true, dormant: true, settles: true, foreseenMax: true },
   // `setupErrors` rejects unknown fields of the fault budget.

@@ -208,6 +208,8 @@ export interface Setup {
    * unbounded delays. Liveness verdicts from random schedules refer to it.
    */
   readonly adversaryIn?: string;
+  /** What no run of the scenario does. Verdicts that hold list it under "Not tried". */
+  readonly notTried?: string;
 }
 
 /**
