@@ -18,6 +18,7 @@ import { checkMachine } from "./check-machine.ts";
 import type { Service, ServiceClientOptions, ServiceClientRules } from "./client/client-options.ts";
 import { serviceClient } from "./client/service-client.ts";
 import type { Entry } from "./entry.ts";
+import { received } from "./received.ts";
 import { type ForwardMessage, noSessions } from "./replica/forwarding.ts";
 import type { HashReport } from "./replica/hash-reports.ts";
 import type { ReplicaOptions, ReplicaRules } from "./replica/replica-options.ts";
@@ -135,7 +136,7 @@ export const replicatedService = <State, Command, Answer, Query, Result>(
           timeoutMs: 10_000,
           retryMs: { from: 200, to: 300 },
           ...options.client,
-          ...(machine.parts === undefined ? {} : { join: (parts) => machine.parts!.join(parts) }),
+          ...(machine.parts === undefined ? {} : { join: (parts) => machine.parts!.join(parts.map(received)) }),
           servers,
           rules,
         }),

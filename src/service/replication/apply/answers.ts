@@ -1,6 +1,7 @@
 import type { Principal } from "../access-control.ts";
 import { pinOf } from "../files/file-table.ts";
 import { plainBytes } from "../plain-bytes.ts";
+import { received } from "../received.ts";
 import { type Part, synchronous } from "../state-machine.ts";
 import { attempt, callMachine, machineFailed } from "./call-machine.ts";
 import { dropHeld, hold, noHeldQueries, wake, wakeConcerned } from "./held-queries.ts";
@@ -87,7 +88,7 @@ export const answerQueries = (
   const { polling } = settings.machine;
   const meter = newMeter(workMax);
   const answers: Answered<unknown>[] = [];
-  for (const query of queries) {
+  for (const query of received(queries)) {
     if (isExhausted(meter)) break;
     const id = first + answers.length;
     const one =

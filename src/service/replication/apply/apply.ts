@@ -1,6 +1,6 @@
 import { assert } from "../../../model/index.ts";
 import type { Principal } from "../access-control.ts";
-import { clientUrlsFeature, withUrls } from "../client-urls.ts";
+import { withUrls } from "../client-urls.ts";
 import {
   type CommandEnd,
   type CommandRun,
@@ -28,10 +28,11 @@ import { type Epoch, idOffsetMin, isPending, withEpoch } from "../timeline.ts";
 import { heldPosition, wakeQueries } from "./answers.ts";
 import { callMachine, machineFailed } from "./call-machine.ts";
 import type { Applying, Host, HostIO, Settings } from "./host-options.ts";
+import { configureMachine, executeCommand, turnAt } from "./machine-steps.ts";
 import { passTime, reportDeadline } from "./machine-timers.ts";
 import { isForeign, recordOwner } from "./session-owners.ts";
 import { reportHash } from "./state-report.ts";
-import { commandWorkMax, isAnswerTooLarge, type Meter, newMeter } from "./work.ts";
+import { isAnswerTooLarge, type Meter, newMeter } from "./work.ts";
 
 type Execute = Entry & { readonly kind: "execute" };
 
@@ -57,31 +58,13 @@ const applyCommand = (
   const isMetered = session !== null && at.meter !== undefined;
   if (isMetered && defer(session, sequence, isKeepAlive(machine, io, command), limits))
     return { kind: "refused", why: "overloaded" };
-  // Entries before the first epoch were applied without access control, and must replay in the same way.
-  const access = s.timeline === null ? undefined : machine.access;
-  const applied = callMachine(
-    machine,
-    io,
-    () => access?.command(s.data, command, principal, at) ?? machine.apply(s.data, command, at),
-  );
+  const applied = callMachine(machine, io, () => executeCommand(machine, s.data, command, principal, at));
   const work = at.meter?.spent || plainBytes(applied);
   if (isMetered) charge(session, work);
   // An oversized answer could be sent neither to the client nor, as part of a snapshot, to another replica.
   const end = isAnswerTooLarge(applied, work) ? machineFailed : applied;
   if (session !== null && rules.remembers()) session.ends.set(sequence, end);
   return end;
-};
-
-const featuresWithUrls = [clientUrlsFeature] as const;
-
-/**
- * Builds the context that `apply` receives. Before the log's first epoch entry, it omits `idOffset` and `meter`.
- * Such entries were first applied without them, and must replay to the same state.
- */
-const turnAt = ({ timeMs, timeline, urls }: Host, index: number, place: number, setting: number | undefined): Turn => {
-  if (timeline === null) return { index, place, timeMs, setting };
-  const turn = { index, place, timeMs, setting, idOffset: timeline.idOffset, meter: newMeter(commandWorkMax) };
-  return urls === undefined ? turn : Object.assign(turn, { features: featuresWithUrls });
 };
 
 const allRefused = ({ count }: CommandRun, why: CommandFailure): RunEnd<unknown> => ({
@@ -161,13 +144,11 @@ const applyClose = (s: Host, settings: Settings, { session, principal }: Entry &
   if (principal === undefined || !isForeign(s, settings, session, principal)) s.sessions.delete(session);
 };
 
-const applyEpoch = (s: Host, { machine }: Settings, epoch: Epoch): void => {
-  if (epoch.policy !== undefined) machine.policy?.adopt(s.data, epoch.policy, s.timeMs);
+const applyEpoch = (s: Host, epoch: Epoch): void => {
   if (isPending(epoch.restore, s.timeline)) {
     // Drop the sessions that were opened before the first epoch. Their ids are sequential, so after a restore two
     // clients may hold the same id. Later sessions have random ids and can stay.
     for (const session of s.sessions.keys()) if (session < idOffsetMin) s.sessions.delete(session);
-    machine.afterRestore?.(s.data, epoch.restore!.floor);
   }
   s.timeline = withEpoch(s.timeline, epoch);
 };
@@ -176,9 +157,9 @@ const endOf = (s: Host, settings: Settings, applying: Applying): End<unknown> =>
   const { index, entry } = applying;
   if (entry.kind === "open") return applyOpen(s, settings, applying, entry.principal);
   assert(isKnownEntry(entry), `entry ${index} is of a newer release: start this replica with the newest release`);
-  if (entry.kind === "epoch") applyEpoch(s, settings, entry);
+  configureMachine(settings.machine, s.data, entry, s);
+  if (entry.kind === "epoch") applyEpoch(s, entry);
   if (entry.kind === "close") applyClose(s, settings, entry);
-  if (entry.kind === "enable") settings.machine.enable?.(s.data, entry.feature);
   if (entry.kind === "address") setAddress(s.addresses, entry.member, entry.address);
   if (entry.kind === "urls") s.urls = withUrls(s.urls, entry.changed);
   return { kind: "done" };

@@ -1,6 +1,6 @@
 import { hostFiles } from "../../../model/files/file-store.ts";
 import { assert, type Module } from "../../../model/index.ts";
-import { hashOrFault, type StateMachine, slicingOf, synchronous } from "../state-machine.ts";
+import { hashOrFault, initialStateOf, type StateMachine, slicingOf } from "../state-machine.ts";
 import { stopsOnFault } from "../stops-on-fault.ts";
 import { answerFurther, answerQueries } from "./answers.ts";
 import { apply, resumeApplying } from "./apply.ts";
@@ -33,7 +33,7 @@ const moveToFiles = (s: Host, io: HostIO, settings: Settings): void => {
   if (settings.onVolume === undefined || io.disk.files.value === null) return;
   s.table = newTable(s, io);
   const { machine } = settingsOn(io, settings, s.table);
-  s.data = synchronous("init", machine.init());
+  s.data = initialStateOf(machine);
   s.lastHash = { index: 0, hash: hashOrFault(machine, s.data) };
 };
 
@@ -104,7 +104,7 @@ export const machineHost = <State, Command, Answer, Query, Result>(
     source: "Schneider 1990; Ongaro 2014, 6.3",
     marks,
     init: () => ({
-      data: synchronous("init", machine.init()),
+      data: initialStateOf(machine),
       sessions: new Map(),
       addresses: new Map(),
       timeMs: 0,

@@ -1,6 +1,7 @@
 import type { LocalFiles } from "../../../model/files/checked-file.ts";
 import { assert } from "../../../model/index.ts";
 import { pinOf } from "../files/file-table.ts";
+import { initialStateOf } from "../state-machine.ts";
 import { heldPosition, wakeQueries } from "./answers.ts";
 import { beginCheckpoint, sliceCheckpoint } from "./checkpoints.ts";
 import type { Host, HostIO, Settings } from "./host-options.ts";
@@ -85,7 +86,7 @@ const beginIncoming = (
   const table = s.table && newTable(s, io, files);
   const { machine, rules } = settingsOn(io, settings, table);
   s.incoming = {
-    ...beginRestore(header, machine, rules.restoredInto(machine.init(), s.data)),
+    ...beginRestore(header, machine, rules.restoredInto(initialStateOf(machine), s.data)),
     ...(table && { table }),
   };
   if (header.isCheckpoint === true && (table === undefined || files === undefined))

@@ -1,7 +1,7 @@
 import { extended, type GrowingBytes, noBytes, sliceOfBytes } from "../../../model/files/growing-bytes.ts";
 import { newMeter } from "../apply/work.ts";
 import { checkMachine } from "../check-machine.ts";
-import type { MachineOnVolume, Slicing, StateMachine } from "../state-machine.ts";
+import { initialStateOf, type MachineOnVolume, type Slicing, type StateMachine } from "../state-machine.ts";
 import { wrappedMachine } from "../wrapped-machine.ts";
 import { checkRange, noSuchFile } from "./file-table.ts";
 import type { Volume } from "./volume.ts";
@@ -89,7 +89,7 @@ export const withFiles = <State extends object, Command, Answer, Query = never, 
   const inMemory = wrappedMachine(sample, {
     init() {
       const files = noFiles();
-      return holding(on(files).init(), files);
+      return holding(initialStateOf(on(files)), files);
     },
     apply: (state, command, turn) => finished(state, (machine) => machine.apply(state, command, turn)),
     query: (state, query) => of(state).query(state, query),

@@ -1,4 +1,4 @@
-import { assert, hashPlain53 } from "../../../model/index.ts";
+import { assert } from "../../../model/index.ts";
 import { idOffsetMin, isPending, type Restore } from "../timeline.ts";
 import { canForward } from "./forwarding.ts";
 import type { Replica, ReplicaIO, Settings } from "./replica-options.ts";
@@ -10,8 +10,12 @@ const drawAlternatives = 0x400_0000;
 /**
  * An id offset that jumps about with the term, as a drawn one does. It serves scenarios that the explorer may search,
  * because the explorer has no clock and can't try every draw. It would repeat after a restore, so they must have none.
+ *
+ * Most runs have few terms, and should still refute a state machine that expects ids to grow. The multiples of this
+ * factor never repeat their fractional part, which falls from term 1 to term 3, and rises in term 4.
  */
-export const scatteredIdOffset = (term: number): number => idOffsetMin + (hashPlain53(term) % idOffsets);
+export const scatteredIdOffset = (term: number): number =>
+  idOffsetMin + Math.floor(((term * Math.SQRT1_2) % 1) * idOffsets);
 
 /**
  * Picks a random id offset. The wall clock is mixed in, so that offsets differ even if the random numbers repeat, as

@@ -1,7 +1,7 @@
 import { encodeCompact } from "../../../model/index.ts";
 import type { Application } from "../../consensus/pbft/index.ts";
 import { volumeInMemory } from "../../replication/files/with-files.ts";
-import type { StateMachine } from "../../replication/index.ts";
+import { initialStateOf, type StateMachine } from "../../replication/index.ts";
 import { defaultLayout } from "../../store/backend/layout.ts";
 import type { Disk } from "../../store/backend/stream.ts";
 import type { KeyValueState } from "../../store/index.ts";
@@ -52,7 +52,7 @@ const answerQueries = (
  * The initial state, with the history disabled. PBFT's checkpoints don't include the history, so replicas would
  * disagree on it.
  */
-const withoutHistory = (machine: StoreMachine): KeyValueState => ({ ...machine.init(), history: null });
+const withoutHistory = (machine: StoreMachine): KeyValueState => ({ ...initialStateOf(machine), history: null });
 
 const diskOf = (state: KeyValueState): Disk => ({ ...defaultLayout, volume: volumeInMemory(state) });
 

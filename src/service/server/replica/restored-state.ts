@@ -18,7 +18,7 @@ import {
   takeSnapshot,
 } from "../../replication/apply/service-snapshot.ts";
 import { tableOf, volumeOf } from "../../replication/files/file-table.ts";
-import { type SnapshotChunk, slicingOf } from "../../replication/index.ts";
+import { initialStateOf, type SnapshotChunk, slicingOf } from "../../replication/index.ts";
 import { type StateSize, sizeOrNull } from "../../replication/state-machine.ts";
 import type { ServedService } from "./replica-options.ts";
 
@@ -72,7 +72,7 @@ export const restoreState = async (
   let state: IncomingSnapshot<unknown, unknown> | undefined;
   for await (const chunk of chunks) {
     blamingMachine(target, () => {
-      if (chunk.kind === "service") state = beginRestore(chunk, machine, machine.init());
+      if (chunk.kind === "service") state = beginRestore(chunk, machine, initialStateOf(machine));
       else addChunk(state!, chunk, portable);
     });
     await awaitStore(target, hasRoom);
