@@ -39,10 +39,10 @@ export const tools = {
     refuses: "test/attacks/deep-bugs.slow.test.ts: is found within 5,000 runs",
   },
   "simulator: copies of what init returns": {
-    sources: ["src/model/plain/copy-initial", "src/course/service-scenarios/replication/copied-init"],
+    sources: ["src/model/plain/copy-initial"],
     works: [
       "src/tools/checkers/properties/own-property.test.ts: gives each process its own state",
-      "src/course/service-scenarios/replication/copied-init.test.ts",
+      "src/course/service-scenarios/replication/copied-values.test.ts: don't share a constant",
     ],
     refuses: "src/model/runtime/instance-tree.test.ts: only a simulation copies",
   },

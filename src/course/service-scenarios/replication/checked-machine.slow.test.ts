@@ -74,6 +74,4 @@ it("an apply that throws after a change violates termination, and not linearizab
   await expect(check({ ...timeless, apply })).rejects.toThrow(/violates: OUT2\n[\s\S]*failed\s+on\s+execute\(1\)/);
 });
 
-it("a deadline that passes within a run leaves linearizability undecided, and not violated", async () => {
-  await expect(check(holds(20))).rejects.toThrow(/undecided[\s\S]*may\s+depend\s+on\s+the\s+service\s+time/);
-});
+it("a state machine whose deadlines pass within a run is linearizable", () => check(holds(20)));

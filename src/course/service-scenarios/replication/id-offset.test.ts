@@ -1,9 +1,8 @@
 import { expect, it } from "vitest";
+import { scatteredIdOffset } from "../../../service/replication/replica/epochs.ts";
 import type { StateMachine } from "../../../service/replication/state-machine.ts";
 import { idOffsetMin } from "../../../service/replication/timeline.ts";
-import { checkLinearizability, HistoryBuilder } from "../../../tools/checkers/index.ts";
 import { prepare, runOnce, searchedSource } from "../../../tools/simulator/index.ts";
-import { type MachineInput, specificationAcrossEpochs } from "./machine-specification.ts";
 import { replicate } from "./replicate.ts";
 
 const runOf = <State, Answer>(machine: StateMachine<State, string, Answer, null, number>, seed: number) => {
@@ -51,17 +50,7 @@ it("a state machine that answers with ids is linearizable, although its offset c
   expect(Array.from({ length: 100 }, (_, at) => at + 1).some(hasSeveralOffsets)).toBe(true);
 });
 
-it.each([
-  [[100, 101, 302], "holds"],
-  [[200, 101], "violated"],
-  [[100, 200], "violated"],
-  [[400], "violated"],
-])("ids must have the offsets of the epochs in their order: %j %s", (ids, verdict) => {
-  const builder = new HistoryBuilder<MachineInput<string, null>, number>();
-  for (const [at, id] of ids.entries()) {
-    builder.invoke(0, { kind: "execute", command: "tea" }, 2 * at);
-    builder.complete(0, id, 2 * at + 1);
-  }
-  const specification = specificationAcrossEpochs(tickets, [100, 200, 300]);
-  expect(checkLinearizability(builder.history(), specification).verdict).toBe(verdict);
+it("the offset falls at the first changes of leader, and rises at a later one", () => {
+  const falls = [1, 2, 3].map((term) => scatteredIdOffset(term + 1) < scatteredIdOffset(term));
+  expect(falls).toEqual([true, true, false]);
 });

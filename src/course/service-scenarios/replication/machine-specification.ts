@@ -1,9 +1,22 @@
-import { clone, equal } from "../../../model/index.ts";
+import { clone, describe, equal } from "../../../model/index.ts";
 import { machineFailed } from "../../../service/replication/apply/call-machine.ts";
-import { commandWorkMax, newMeter } from "../../../service/replication/apply/work.ts";
-import type { StateMachine } from "../../../service/replication/state-machine.ts";
+import { turnAt } from "../../../service/replication/apply/machine-steps.ts";
+import { initialStateOf } from "../../../service/replication/state-machine.ts";
 import { illegal, type Specification, specificationOf } from "../../../tools/checkers/index.ts";
 import { spelledOut } from "../../../tools/checkers/output-difference.ts";
+import {
+  type Applied,
+  type CommandStep,
+  type EntryStep,
+  type LogCursor,
+  mayChangeState,
+  readEntry,
+  resultOfQuery,
+  startOfLog,
+  takeCommandStep,
+  takeEntryStep,
+  type UnknownMachine,
+} from "./log-steps.ts";
 
 /** A command or a query, as the input of a specification. */
 export type MachineInput<Command, Query> =
@@ -33,61 +46,90 @@ const outputOrFailure = <Output>(call: () => Output): Output => {
   }
 };
 
-/** The state that a log's first command meets: the first epoch has already brought the leader's policy. */
-const stateInFirstEpoch = <State>(machine: Pick<StateMachine<State, never, unknown>, "init" | "policy">): State => {
-  const state = machine.init();
-  machine.policy?.adopt(state, machine.policy.propose({ hasFiles: false, memoryBytes: undefined }), 0);
-  return state;
+/** What the log of a run has done to the state machine. */
+export interface RunLog {
+  readonly cursor: LogCursor;
+  readonly commands: CommandStep[];
+  /** Element n has the other steps that came after exactly n commands. */
+  readonly between: EntryStep[][];
+}
+
+export const emptyRunLog = (): RunLog => ({ cursor: startOfLog(), commands: [], between: [[]] });
+
+export const recordEntry = (machine: UnknownMachine, { cursor, commands, between }: RunLog, applied: Applied): void => {
+  for (const step of readEntry(cursor, applied)) {
+    if (step.kind === "command") {
+      commands.push(step);
+      between.push([]);
+    } else if (mayChangeState(machine, step)) between.at(-1)!.push(step);
+  }
 };
 
-/** Uses a state machine as its own sequential specification, for the commands of one epoch. */
-export const specificationInEpoch = <State, Command, Answer, Query, Result>(
-  machine: StateMachine<State, Command, Answer, Query, Result>,
-  idOffset: number,
-): MachineSpecification<Command, Answer, Query, Result> =>
-  specificationOf<State, MachineInput<Command, Query>, Answer | Result>({
+/** The state of the state machine right after a number of commands. */
+interface Progress {
+  readonly state: unknown;
+  readonly commandCount: number;
+}
+
+type Input = MachineInput<unknown, unknown>;
+type LogSpecification = Specification<Progress, Input, unknown>;
+
+/** The context of a command for which the log has no place, because the command is lost or still pending. */
+const afterLog = ({ setting }: UnknownMachine, { index, context }: LogCursor): Omit<CommandStep, "command"> => ({
+  kind: "command",
+  principal: undefined,
+  turn: turnAt(context, index + 1, 0, setting),
+});
+
+/**
+ * Uses a state machine as its own specification. Its answers also depend on what no client sees: id offsets, policies,
+ * principals and the service time. So the nth command of an order meets what the nth command of the log has met. A
+ * query may see any of the states that the state machine has between two commands.
+ */
+export const specificationInAnyOrder = (machine: UnknownMachine, log: RunLog): LogSpecification => {
+  const stepsAfter = ({ commandCount }: Progress): readonly EntryStep[] => log.between[commandCount] ?? [];
+  const execute = (before: Progress, command: unknown) => {
+    const state = clone(before.state);
+    for (const step of stepsAfter(before)) outputOrFailure(() => takeEntryStep(machine, state, step));
+    const met = log.commands[before.commandCount] ?? afterLog(machine, log.cursor);
+    const output = outputOrFailure(() => takeCommandStep(machine, state, { ...met, command }));
+    return { state: { state, commandCount: before.commandCount + 1 }, output };
+  };
+  const withoutWaiting = specificationOf<Progress, Input, unknown>({
     name: machine.name,
-    init: () => stateInFirstEpoch(machine),
-    apply: (state, input) => {
-      if (input.kind === "query") return { state, output: outputOrFailure(() => machine.query(state, input.query)) };
-      const after = clone(state);
-      const meter = newMeter(commandWorkMax);
-      const turn = { index: 0, place: 0, timeMs: 0, setting: machine.setting, idOffset, meter };
-      return { state: after, output: outputOrFailure(() => machine.apply(after, input.command, turn)) };
-    },
+    init: () => ({ state: initialStateOf(machine), commandCount: 0 }),
+    apply: (before, input) =>
+      input.kind === "execute"
+        ? execute(before, input.command)
+        : { state: before, output: outputOrFailure(() => resultOfQuery(machine, before.state, input.query)) },
     readOnly: (input) => input.kind === "query",
     describe: describeMachineCall,
   });
-
-/** A state that the state machine may have, and the number of the earliest epoch in which it can have that state. */
-interface Possibility {
-  readonly state: unknown;
-  readonly epoch: number;
-}
-
-/**
- * Uses a state machine as its own specification, for a log with several epochs. A history doesn't say in which epoch a
- * command was applied. So each command may get the id offset of the command before it, or any later one.
- */
-export const specificationAcrossEpochs = <State, Command, Answer, Query, Result>(
-  machine: StateMachine<State, Command, Answer, Query, Result>,
-  idOffsets: readonly number[],
-): MachineSpecification<Command, Answer, Query, Result> => {
-  const epochs = idOffsets.map((idOffset) => specificationInEpoch(machine, idOffset));
+  const isPossibleLater = (before: Progress, query: Input, result: unknown): boolean => {
+    const later = clone(before);
+    return stepsAfter(before).some((step) => {
+      outputOrFailure(() => takeEntryStep(machine, later.state, step));
+      return withoutWaiting.step(later, query, result) !== illegal;
+    });
+  };
   return {
-    name: machine.name,
-    init: (): readonly Possibility[] => [{ state: stateInFirstEpoch(machine), epoch: 0 }],
-    step(possibilities, input, output) {
-      const next: Possibility[] = [];
-      for (const [epoch, specification] of epochs.entries()) {
-        for (const before of possibilities as readonly Possibility[]) {
-          if (before.epoch > epoch) continue;
-          const state = specification.step(before.state, input, output);
-          if (state !== illegal && !next.some((known) => equal(known.state, state))) next.push({ state, epoch });
-        }
-      }
-      return next.length === 0 ? illegal : next;
+    ...withoutWaiting,
+    step(before, input, output) {
+      const after = withoutWaiting.step(before, input, output);
+      return after === illegal && input.kind === "query" && isPossibleLater(before, input, output) ? before : after;
     },
-    describe: describeMachineCall,
+    describeState: ({ state }) => describe(state),
+  };
+};
+
+/** Like `specificationInAnyOrder`, but allows only the log's order of commands. So there is one state for each command. */
+export const specificationInLogOrder = (machine: UnknownMachine, log: RunLog): LogSpecification => {
+  const inAnyOrder = specificationInAnyOrder(machine, log);
+  const isNext = ({ commandCount }: Progress, command: unknown): boolean =>
+    commandCount < log.commands.length && equal(log.commands[commandCount]!.command, command);
+  return {
+    ...inAnyOrder,
+    step: (before, input, output) =>
+      input.kind === "query" || isNext(before, input.command) ? inAnyOrder.step(before, input, output) : illegal,
   };
 };

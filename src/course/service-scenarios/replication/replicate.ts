@@ -39,7 +39,6 @@ import { readyMade } from "../../../tools/simulator/scenario/ready-made.ts";
 import { sessionLink } from "../../textbook/links/index.ts";
 import { slowdownOf, slowed } from "../../textbook/slow-network.setup.ts";
 import { checkedMachine } from "./checked-machine.ts";
-import { withCopiedInit } from "./copied-init.ts";
 import { serviceLabels } from "./labels.ts";
 import { linearizableService } from "./linearizable-service.ts";
 import type { MachineSpecification } from "./machine-specification.ts";
@@ -169,6 +168,9 @@ const guarantees = <State, Command, Answer, Query, Result>(
     sameReplicatedState(machine),
   );
 
+/** The memory that the state of a simulated replica may take. A real replica derives it from the limits of its process. */
+const memoryBytes = 2 ** 30;
+
 /** Default options in scenarios. They are small, so that short runs reach snapshots, hashes and expiry. */
 const simulated = (
   timeoutMs: number | undefined,
@@ -177,7 +179,7 @@ const simulated = (
 ): ServiceOptions => ({
   limits: { expiryMs: 2_000 * slowdown, sessionsMax: 100, commandsMax: 16 },
   hashEvery: 4,
-  replica: { tells: true, snapshotEvery },
+  replica: { tells: true, snapshotEvery, memoryBytes },
   client: {
     timeoutMs: timeoutMs === undefined ? 600_000 : Math.ceil(timeoutMs * timeoutShare),
     ...clientTimes(slowdown),
@@ -293,6 +295,7 @@ const setupOf = <State, Command, Answer, Query, Result>(
     windowMs,
     patienceMs,
     adversaryIn: "consensus/flp",
+    ...(machine.afterRestore && { notTried: "afterRestore, because no run restores a backup" }),
   };
 };
 
@@ -327,7 +330,7 @@ export const replicate = <State, Command, Answer, Query = never, Result = never>
           f: integer("replicas that may stay down", Math.floor(((about.replicas ?? 3) - 1) / 2), 0, 4),
         },
         setup: ({ replicas, clients, calls, f }, _model, rules: Partial<ReplicationRules>, settings) =>
-          setupOf(withCopiedInit(machine), options, about, {
+          setupOf(machine, options, about, {
             replicas,
             clients,
             calls,

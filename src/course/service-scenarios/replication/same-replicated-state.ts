@@ -7,7 +7,12 @@ import {
   type ServiceData,
   type SnapshotChunk,
 } from "../../../service/replication/apply/service-snapshot.ts";
-import { hashOrFault, type StateMachine, slicingOf } from "../../../service/replication/state-machine.ts";
+import {
+  hashOrFault,
+  initialStateOf,
+  type StateMachine,
+  slicingOf,
+} from "../../../service/replication/state-machine.ts";
 import { type AnyProperty, property } from "../../../tools/checkers/index.ts";
 
 /** The path of the module that hosts the state machine. */
@@ -87,7 +92,7 @@ export const sameReplicatedState = <State, Command, Answer, Query, Result>(
       }
       if (kind !== "indication" || name !== "sliced") return;
       const [index, , chunk, isLast] = args as readonly [number, number, SnapshotChunk, boolean];
-      if (chunk.kind === "service") s.snapshots.set(node, beginRestore(chunk, machine, machine.init()));
+      if (chunk.kind === "service") s.snapshots.set(node, beginRestore(chunk, machine, initialStateOf(machine)));
       else if (!s.snapshots.has(node))
         return report.violated(`a snapshot of process ${node} lacks its first chunk`, event);
       // Skip a checkpoint, because it can't be restored without its files. Its state is compared when a replica

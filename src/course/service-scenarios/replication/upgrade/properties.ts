@@ -1,16 +1,22 @@
 import { clone, describe, type EventId, equal } from "../../../../model/index.ts";
 import { isError } from "../../../../model/plain/realm.ts";
-import { commandWorkMax, newMeter } from "../../../../service/replication/apply/work.ts";
-import { commandsOf, type End, type Entry } from "../../../../service/replication/entry.ts";
-import { hashOf, type StateMachine, slicingOf, type Turn } from "../../../../service/replication/state-machine.ts";
+import type { End } from "../../../../service/replication/entry.ts";
+import { hashOf, initialStateOf, slicingOf } from "../../../../service/replication/state-machine.ts";
 import { type AnyProperty, property } from "../../../../tools/checkers/index.ts";
-
-/** A state machine whose types are not known. */
-export type UnknownMachine = StateMachine<unknown, unknown, unknown, unknown, unknown>;
+import {
+  type Applied,
+  type CommandStep,
+  type LogCursor,
+  readEntry,
+  resultOfQuery,
+  startOfLog,
+  takeCommandStep,
+  takeEntryStep,
+  type UnknownMachine,
+} from "../log-steps.ts";
 
 /** One version of the state machine, with a state. */
 type Copy = readonly [machine: UnknownMachine, state: unknown];
-type Applied = readonly [index: number, entry: Entry, end: End<unknown>];
 
 const port = "replica.machine";
 /**
@@ -40,7 +46,7 @@ const differenceIn = (what: () => string, old: Copy, next: Copy, call: (copy: Co
 
 const stateDifference = (old: Copy, next: Copy, queries: readonly unknown[]): string | undefined => {
   for (const query of queries) {
-    const ask = ([machine, state]: Copy): unknown => machine.query(state, query);
+    const ask = (copy: Copy): unknown => resultOfQuery(...copy, query);
     const difference = differenceIn(() => `the query ${describe(query)}`, old, next, ask);
     if (difference !== undefined) return difference;
   }
@@ -48,38 +54,15 @@ const stateDifference = (old: Copy, next: Copy, queries: readonly unknown[]): st
   return `the old version has the state ${describe(old[1], 120)}, and the new one ${describe(next[1], 120)}, with another hash`;
 };
 
-/** The commands of an entry that reached the state machine, which excludes duplicates and rejected commands. */
-const executedIn = ([index, entry, end]: Applied, { timeMs, idOffset }: Replay): (readonly [unknown, Turn])[] => {
-  if (entry.kind !== "execute" || end.kind !== "executed") return [];
-  let next = 0;
-  return entry.runs.flatMap((run, number) => {
-    const { ends, again } = end.runs[number]!;
-    const first = next;
-    next += run.count;
-    return (commandsOf<unknown>(run, false) ?? []).flatMap((command, at) => {
-      const turn = { index, place: first + at, timeMs, setting: entry.setting, idOffset };
-      return again.includes(at) || ends[at]!.kind === "refused" ? [] : [[command, turn] as const];
-    });
-  });
-};
-
 interface Replay {
   readonly states: readonly [unknown, unknown];
   readonly queries: unknown[];
-  index: number;
-  timeMs: number;
-  idOffset: number;
+  readonly cursor: LogCursor;
   isBroken: boolean;
 }
 
 /** Applies one command to both versions, and describes a difference between them, if there is one. */
-type Comparison = (
-  old: Copy,
-  next: Copy,
-  command: unknown,
-  turn: Turn,
-  queries: readonly unknown[],
-) => string | undefined;
+type Comparison = (old: Copy, next: Copy, step: CommandStep, queries: readonly unknown[]) => string | undefined;
 
 const noteQueries = ({ queries }: Replay, asked: readonly unknown[]): void => {
   for (const query of asked)
@@ -97,39 +80,35 @@ const replaying = (
     ...about,
     kind: "safety",
     port,
-    init: () => ({ states: [from.init(), to.init()], queries: [], index: 0, timeMs: 0, idOffset: 0, isBroken: false }),
+    init: () => ({
+      states: [initialStateOf(from), initialStateOf(to)],
+      queries: [],
+      cursor: startOfLog(),
+      isBroken: false,
+    }),
     on(s, { name, args, event }, report) {
       if (name === "query") noteQueries(s, args[1] as readonly unknown[]);
-      const [index, entry] = args as Applied;
-      if (name !== "applied" || index <= s.index || s.isBroken) return;
-      s.index = index;
-      s.timeMs = Math.max(s.timeMs, entry.timeMs);
-      if (entry.kind === "epoch") s.idOffset = entry.idOffset;
+      if (name !== "applied" || s.isBroken) return;
       const copies: readonly [Copy, Copy] = [
         [from, s.states[0]],
         [to, s.states[1]],
       ];
-      for (const [machine, state] of copies) {
-        machine.passTime?.(state, s.timeMs);
-        if (entry.kind === "enable") machine.enable?.(state, entry.feature);
-        if (entry.kind === "epoch" && entry.policy !== undefined) machine.policy?.adopt(state, entry.policy, s.timeMs);
-      }
-      for (const [command, turn] of executedIn(args as Applied, s)) {
+      for (const step of readEntry(s.cursor, args as Applied)) {
+        if (step.kind === "entry") {
+          for (const copy of copies) takeEntryStep(...copy, step);
+          continue;
+        }
         report.premise();
-        const difference = compare(...copies, command, turn, s.queries);
+        const difference = compare(...copies, step, s.queries);
         s.isBroken = difference !== undefined;
         if (difference !== undefined) return report.violated(difference, event);
       }
     },
   });
 
-/** Each version gets its own copy of the command, and its own meter. */
-const applyTo = ([machine, state]: Copy, command: unknown, turn: Turn): unknown =>
-  machine.apply(state, clone(command), { ...turn, meter: newMeter(commandWorkMax) });
-
-const sameEffect: Comparison = (old, next, command, turn, queries) => {
-  const what = (): string => `the command ${describe(command)}`;
-  const answers = differenceIn(what, old, next, (copy) => applyTo(copy, command, turn));
+const sameEffect: Comparison = (old, next, step, queries) => {
+  const what = (): string => `the command ${describe(step.command)}`;
+  const answers = differenceIn(what, old, next, (copy) => takeCommandStep(...copy, step));
   if (answers !== undefined) return answers;
   const states = stateDifference(old, next, queries);
   return states && `after ${what()}, ${states}`;
@@ -139,7 +118,7 @@ const sameEffect: Comparison = (old, next, command, turn, queries) => {
 const restoredBy = (reader: UnknownMachine, [writer, state]: Copy): Copy => {
   const slicing = slicingOf(writer);
   const view = slicing.view(state);
-  let restored = reader.init();
+  let restored = initialStateOf(reader);
   let cursor: string | null = null;
   for (let slices = 0; slices < slicesMax; slices++) {
     const { chunk, next } = slicing.slice(view, cursor);
@@ -150,8 +129,8 @@ const restoredBy = (reader: UnknownMachine, [writer, state]: Copy): Copy => {
   throw new Error(`it has more than ${slicesMax} slices`);
 };
 
-const sameAfterRestoring: Comparison = (old, next, command, turn, queries) => {
-  for (const copy of [old, next]) outcomeOf(() => applyTo(copy, command, turn));
+const sameAfterRestoring: Comparison = (old, next, step, queries) => {
+  for (const copy of [old, next]) outcomeOf(() => takeCommandStep(...copy, step));
   let what = "the new version restores a snapshot of the old one";
   try {
     let difference = stateDifference(old, restoredBy(next[0], old), queries);

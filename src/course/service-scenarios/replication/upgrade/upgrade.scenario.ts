@@ -8,7 +8,8 @@ import {
   type Setup,
   UsageError,
 } from "../../../../tools/simulator/index.ts";
-import { type UnknownMachine, upgradeProperties } from "./properties.ts";
+import type { UnknownMachine } from "../log-steps.ts";
+import { upgradeProperties } from "./properties.ts";
 import { upgradingHost } from "./upgrading-host.ts";
 
 /** The time between two restarts, which is enough for an election and a few calls. */
@@ -19,16 +20,26 @@ const firstMs = 800;
 /** Minimum calls of each client, so that every stage has some. */
 const callsMin = 10;
 
-/** Extracts a scenario's state machine and the module that hosts it. */
-const versionOf = (scenario: AnyScenario, which: string): { machine: UnknownMachine; host: ErasedModule } => {
+/** A scenario's state machine, the module that hosts it, and what the scenario leaves out. */
+interface Version {
+  readonly machine: UnknownMachine;
+  readonly host: ErasedModule;
+  readonly notTried: string | undefined;
+}
+
+const versionOf = (scenario: AnyScenario, which: string): Version => {
   const seen = new Map<string, unknown>();
   const keep = (name: string) => (value: unknown) => seen.set(name, value).get(name);
-  prepare(scenario, {}, {}, { rules: { machine: keep("machine"), host: keep("host") } });
+  const { setup } = prepare(scenario, {}, {}, { rules: { machine: keep("machine"), host: keep("host") } });
   if (seen.size < 2)
     throw new UsageError(
       `the ${which} scenario, ${scenario.id}, has no replicated state machine: make it with replicate(machine).scenario({ … })`,
     );
-  return { machine: seen.get("machine") as UnknownMachine, host: seen.get("host") as ErasedModule };
+  return {
+    machine: seen.get("machine") as UnknownMachine,
+    host: seen.get("host") as ErasedModule,
+    notTried: setup.notTried,
+  };
 };
 
 /** Restarts the replicas one by one, and spreads the calls over that time. Random crashes upgrade a replica earlier. */
@@ -88,7 +99,11 @@ export const upgradeScenario = (from: AnyScenario, to: AnyScenario): AnyScenario
       // SMR4 would read the states and snapshots of new replicas with the old code.
       const kept = setup.properties.filter(({ id }) => id !== "SMR4");
       const properties = [...upgradeProperties(old.machine, next.machine), ...kept];
-      return rolling({ ...setup, properties }, Number(parameters["replicas"]));
+      const { notTried } = next;
+      return rolling(
+        { ...setup, properties, ...(notTried !== undefined && { notTried }) },
+        Number(parameters["replicas"]),
+      );
     },
   };
   return upgrade as unknown as AnyScenario;

@@ -70,6 +70,21 @@ describe("an upgrade", () => {
     expect(notHolding({ ...old, query: () => 0 }, 1)).toContainEqual(starting("UPG1 violated.*the query null"));
   });
 
+  it.each([
+    ["command", 'UPG1 violated: for the command .*the new one answers "denied"'],
+    ["query", "UPG1 violated.*the query null.*the new one answers -1"],
+  ])("the upgrade check fails if the new version's access control refuses a %s", (refused, clause) => {
+    const access: NonNullable<typeof old.access> = {
+      command: () => (refused === "command" ? "denied" : null),
+      query: () => (refused === "query" ? -1 : null),
+      backupRefusal: () => null,
+      ownerOf: () => "",
+      isEnabled: () => false,
+      version: () => 0,
+    };
+    expect(notHolding({ ...old, access }, 1)).toContainEqual(starting(clause));
+  });
+
   it("the upgrade check fails if the state hash differs", () => {
     expect(notHolding({ ...migrated, hash: hashPlain53 }, 1)).toContainEqual(starting("UPG1 violated.*another hash"));
   });

@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
 import { withFiles } from "../../../service/replication/files/with-files.ts";
 import type { Slicing, StateMachine } from "../../../service/replication/index.ts";
+import { slicingOf } from "../../../service/replication/state-machine.ts";
 import { prepare, runOnce } from "../../../tools/simulator/index.ts";
 import { replicate } from "./replicate.ts";
 
@@ -41,4 +42,43 @@ it.each<[string, (initial: State) => StateMachine<State, number, number, never, 
   expect(violations).toEqual([]);
   expect([...marks.keys()].join()).toContain("a restored snapshot");
   expect(initial.items).toEqual([]);
+});
+
+type Range = { readonly keys: number[] };
+const everything: Range = { keys: [2, 1] };
+
+/** Uses each value that it gets as only a private copy allows. */
+const owning: StateMachine<{ quota: Range }, Range, number, Range, number[]> = {
+  name: "owning",
+  version: 1,
+  init: () => ({ quota: { keys: [] } }),
+  policy: { propose: () => everything, adopt: (state, quota) => void Object.assign(state, { quota }) },
+  apply: ({ quota }, { keys }) => quota.keys.push(keys.pop()!),
+  query(_state, range) {
+    expect(range).not.toBe(everything);
+    return range.keys.sort();
+  },
+};
+
+const inParts: typeof owning = {
+  ...owning,
+  slicing: slicingOf(owning),
+  parts: {
+    part: (state, range, cursor) => ({ result: owning.query(state, range), next: cursor === null ? 1 : null }),
+    join: ([first]) => first!.sort(),
+  },
+};
+
+it.each([
+  ["whole answers", owning],
+  ["answers in parts", inParts],
+])("as over a network, a state machine gets its own copy of each command, query and policy: %s", (_, machine) => {
+  const scenario = replicate(machine).scenario({
+    id: "test/owning",
+    title: "Owning",
+    calls: (_draw, _client, call) =>
+      call === 2 ? { kind: "execute", command: everything } : { kind: "query", query: everything },
+  });
+  expect(runOnce(prepare(scenario), { kind: "seed", seed: 1, edits: [] }).violations).toEqual([]);
+  expect(everything).toEqual({ keys: [2, 1] });
 });

@@ -1,0 +1,89 @@
+import { clone } from "../../../model/index.ts";
+import type { Principal } from "../../../service/replication/access-control.ts";
+import {
+  configureMachine,
+  executeCommand,
+  type LogContext,
+  turnAt,
+} from "../../../service/replication/apply/machine-steps.ts";
+import { withUrls } from "../../../service/replication/client-urls.ts";
+import { commandsOf, type End, type Entry } from "../../../service/replication/entry.ts";
+import type { StateMachine, Turn } from "../../../service/replication/state-machine.ts";
+import { withEpoch } from "../../../service/replication/timeline.ts";
+
+/** A state machine whose types are not known. */
+export type UnknownMachine = StateMachine<unknown, unknown, unknown, unknown, unknown>;
+
+/** The arguments of the indication `applied` at the port `replica.machine`. */
+export type Applied = readonly [index: number, entry: Entry, end: End<unknown>];
+
+/** The start of an entry: time passes, and the entry may bring a policy, a restore or a feature. */
+export interface EntryStep {
+  readonly kind: "entry";
+  readonly entry: Entry;
+  readonly context: LogContext;
+}
+
+/** A command that reached the state machine, which excludes duplicates and rejected commands. */
+export interface CommandStep {
+  readonly kind: "command";
+  readonly command: unknown;
+  readonly principal: Principal | undefined;
+  readonly turn: Turn;
+}
+
+export type LogStep = EntryStep | CommandStep;
+
+/** How far a property has read the log of a run. */
+export interface LogCursor {
+  index: number;
+  readonly context: LogContext;
+}
+
+export const startOfLog = (): LogCursor => ({ index: 0, context: { timeMs: 0, timeline: null } });
+
+const commandStepsOf = ([index, entry, end]: Applied, context: LogContext): readonly CommandStep[] => {
+  if (entry.kind !== "execute" || end.kind !== "executed") return [];
+  const steps: CommandStep[] = [];
+  let firstPlace = 0;
+  for (const [number, run] of entry.runs.entries()) {
+    const { ends, again } = end.runs[number]!;
+    for (const [at, command] of (commandsOf<unknown>(run) ?? []).entries()) {
+      if (again.includes(at) || ends[at]!.kind === "refused") continue;
+      const turn = turnAt(context, index, firstPlace + at, entry.setting);
+      steps.push({ kind: "command", command, principal: run.principal, turn });
+    }
+    firstPlace += run.count;
+  }
+  return steps;
+};
+
+/** Moves the cursor past an entry, and returns its steps. An entry that another replica has applied before has none. */
+export const readEntry = (cursor: LogCursor, applied: Applied): readonly LogStep[] => {
+  const [index, entry] = applied;
+  if (index <= cursor.index) return [];
+  cursor.index = index;
+  const { context } = cursor;
+  context.timeMs = Math.max(context.timeMs, entry.timeMs);
+  const start: EntryStep = { kind: "entry", entry, context: { ...context } };
+  if (entry.kind === "epoch") context.timeline = withEpoch(context.timeline, entry);
+  if (entry.kind === "urls") context.urls = withUrls(context.urls, entry.changed);
+  return [start, ...commandStepsOf(applied, context)];
+};
+
+/** Whether `takeEntryStep` may change a state of this state machine. */
+export const mayChangeState = ({ passTime }: UnknownMachine, { entry }: EntryStep): boolean =>
+  passTime !== undefined || entry.kind === "epoch" || entry.kind === "enable";
+
+export const takeEntryStep = (machine: UnknownMachine, state: unknown, { entry, context }: EntryStep): void => {
+  machine.passTime?.(state, context.timeMs);
+  configureMachine(machine, state, entry, context);
+};
+
+/** A step may be taken several times, so the state machine gets its own copy of the command, and its own meter. */
+export const takeCommandStep = (machine: UnknownMachine, state: unknown, step: CommandStep): unknown =>
+  executeCommand(machine, state, clone(step.command), step.principal, clone(step.turn));
+
+/** The result of a query of a simulated client, which has no principal. */
+export const resultOfQuery = (machine: UnknownMachine, state: unknown, query: unknown): unknown =>
+  machine.access?.query(state, clone(query), undefined) ?? machine.query(state, clone(query));

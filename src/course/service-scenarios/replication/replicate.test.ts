@@ -1,0 +1,26 @@
+import { expect, it, vi } from "vitest";
+import { prepare, runCampaign } from "../../../tools/simulator/index.ts";
+import { additionsAndQueries, counterMachine } from "./counter.ts";
+import { replicate } from "./replicate.ts";
+import { upgradeScenario } from "./upgrade/upgrade.scenario.ts";
+
+const about = { id: "test/counter", title: "A counter", calls: additionsAndQueries };
+
+it.each([
+  [{}, 2 ** 30],
+  [{ memoryBytes: 2_000 }, 2_000],
+])("a simulated replica knows its memory when it proposes a policy: %j", (replica, memoryBytes) => {
+  const propose = vi.fn();
+  prepare(replicate({ ...counterMachine, policy: { propose, adopt: () => undefined } }, { replica }).scenario(about));
+  expect(propose).toHaveBeenLastCalledWith({ hasFiles: false, memoryBytes });
+});
+
+it("a verdict says that afterRestore was not tried, if the state machine has it", () => {
+  const without = replicate(counterMachine).scenario(about);
+  const having = replicate({ ...counterMachine, afterRestore: () => undefined }).scenario(about);
+  const saysSo = [without, having].map((scenario) =>
+    runCampaign(prepare(scenario), { runs: 1 }).verdicts.some(({ notTried }) => notTried?.includes("afterRestore")),
+  );
+  expect(saysSo).toEqual([false, true]);
+  expect(prepare(upgradeScenario(without, having)).setup.notTried).toContain("afterRestore");
+});
