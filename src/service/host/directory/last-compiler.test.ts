@@ -10,6 +10,8 @@ import { withRepair } from "../repair/repair-options.ts";
 import { superblockNames } from "../repair/superblock-format.ts";
 import { type LastCompiler, lastCompilerOf } from "./last-compiler.ts";
 
+const idle = { name: "idle", source: "a test", init: () => ({}), upon: {} };
+
 // Only the lock is on the real disk.
 const directory = mkdtempSync(join(tmpdir(), "quorate-compiler-"));
 afterAll(() => rmSync(directory, { recursive: true }));
@@ -19,7 +21,7 @@ const start = async (files: MemoryFiles, compiler: LastCompiler): Promise<readon
   const crashes: MemoryFiles[] = [];
   files.before = async () => void crashes.push(files.copy());
   const options: NodeHostOptions = {
-    stack: stack({ name: "idle", source: "a test", init: () => ({}), upon: {} }, {}),
+    stack: stack(idle, {}),
     cluster: "test",
     self: 0,
     addresses: new Map([[0, { host: "127.0.0.1", port: 0 }]]),
