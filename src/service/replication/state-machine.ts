@@ -47,7 +47,10 @@ export interface Slicing<State> {
   view(state: State): State;
   /** The chunk of a view that starts at `cursor`. The first cursor is null. */
   slice(view: State, cursor: string | null): Slice;
-  /** Adds a chunk to a state and returns the state. Restoring starts from `init()` and adds the chunks in order. */
+  /**
+   * Adds a chunk to a state and returns the state. Restoring starts from `init()` and adds the chunks in order. The
+   * chunk is a copy, so the state may keep and change its parts.
+   */
   restore(state: State, chunk: unknown, version: number): State;
 }
 
@@ -337,7 +340,7 @@ const singleChunkSlicing = <State>(machine: string): Slicing<State> => ({
     return clone(state);
   },
   slice: (view) => ({ chunk: view, next: null }),
-  restore: (_state, chunk) => clone(chunk as State),
+  restore: (_state, chunk) => chunk as State,
 });
 
 /** The state machine's `slicing`, or a default that copies the whole state. @throws MachineStateError from `view`. */

@@ -1,4 +1,5 @@
 import type { FileHead } from "../../../model/files/checked-file.ts";
+import { clone } from "../../../model/index.ts";
 import type { ClientUrls } from "../client-urls.ts";
 import type { MemberAddress } from "../entry.ts";
 import type { FileTable, Pin } from "../files/file-table.ts";
@@ -180,8 +181,12 @@ export const addChunk = <State, Answer>(
   chunk: Exclude<SnapshotChunk, { readonly kind: "service" }>,
   slicing: Slicing<State>,
 ): void => {
+  // The log keeps the chunk to send it to other replicas, so the state gets copies.
   if (chunk.kind === "machine")
-    incoming.data = synchronous("slicing.restore", slicing.restore(incoming.data, chunk.chunk, incoming.version));
+    incoming.data = synchronous(
+      "slicing.restore",
+      slicing.restore(incoming.data, clone(chunk.chunk), incoming.version),
+    );
   else
     for (const [number, session] of copySessions(chunk.sessions as ClientSessions<Answer>))
       incoming.sessions.set(number, session);

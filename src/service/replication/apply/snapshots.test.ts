@@ -3,6 +3,7 @@ import { manualHost } from "../../../../test/support/manual-host.ts";
 import { stack } from "../../../model/index.ts";
 import type { StateMachine } from "../state-machine.ts";
 import { machineHost } from "./machine-host.ts";
+import { addChunk, beginRestore } from "./service-snapshot.ts";
 
 it("a replica restores each snapshot into an empty state, even if `init` returns a constant", () => {
   const empty = { items: [] as number[] };
@@ -32,4 +33,25 @@ it("a replica restores each snapshot into an empty state, even if `init` returns
   machine.request("query", [1, [null]]);
   expect(JSON.stringify(answers.at(-1))).toContain('"result":[1,2]');
   expect(empty).toEqual({ items: [] });
+});
+
+it("a state that keeps a chunk can change without changing the snapshot in the log", () => {
+  const list: StateMachine<number[], number, number, null, number[]> = {
+    name: "list",
+    version: 1,
+    init: () => [],
+    apply: (items, item) => items.push(item),
+    query: (items) => items,
+    slicing: {
+      view: (items) => [...items],
+      slice: (chunk) => ({ chunk, next: null }),
+      restore: (_state, chunk) => chunk as number[],
+    },
+  };
+  const chunk = [1];
+  const header = { kind: "service", machine: "list", version: 1, timeMs: 0, addresses: new Map() } as const;
+  const incoming = beginRestore(header, list, list.init());
+  addChunk(incoming, { kind: "machine", chunk }, list.slicing!);
+  incoming.data.push(2);
+  expect([incoming.data, chunk]).toEqual([[1, 2], [1]]);
 });
