@@ -15,12 +15,14 @@ it.each([
   expect(propose).toHaveBeenLastCalledWith({ hasFiles: false, memoryBytes });
 });
 
-it("a verdict says that afterRestore was not tried, if the state machine has it", () => {
+it.each(["afterRestore", "enable", "size"])("a verdict says that %s was not tried, if the machine has it", (member) => {
   const without = replicate(counterMachine).scenario(about);
-  const having = replicate({ ...counterMachine, afterRestore: () => undefined }).scenario(about);
+  const having = replicate({ ...counterMachine, [member]: () => undefined }).scenario(about);
   const saysSo = [without, having].map((scenario) =>
-    runCampaign(prepare(scenario), { runs: 1 }).verdicts.some(({ notTried }) => notTried?.includes("afterRestore")),
+    runCampaign(prepare(scenario), { runs: 1 }).verdicts.some(({ notTried }) =>
+      notTried?.includes(`${member}, because`),
+    ),
   );
   expect(saysSo).toEqual([false, true]);
-  expect(prepare(upgradeScenario(without, having)).setup.notTried).toContain("afterRestore");
+  expect(prepare(upgradeScenario(without, having)).setup.notTried).toContain(member);
 });

@@ -243,6 +243,14 @@ const processesOf = <State, Command, Answer, Query, Result>(
   ];
 };
 
+/** The members of a state machine that no run reaches. */
+const membersNotTried = [
+  ["afterRestore", "afterRestore, because no run restores a backup"],
+  ["access", "access with a principal, because simulated clients have none"],
+  ["enable", "enable, because no run brings a feature into use"],
+  ["size", "size, because no run asks for a status"],
+] as const;
+
 const setupOf = <State, Command, Answer, Query, Result>(
   machine: StateMachine<State, Command, Answer, Query, Result>,
   options: ServiceOptions,
@@ -253,6 +261,7 @@ const setupOf = <State, Command, Answer, Query, Result>(
   const { windowMs = values.calls === 0 ? 800 : 400 } = about;
   const { replicas, clients, f, rules, slowdown } = values;
   const candidates = Array.from({ length: replicas }, (_, node) => node);
+  const notTried = membersNotTried.flatMap(([member, text]) => (machine[member] ? text : [])).join("; ");
   const settingsOf = (variant: Variant) => merged(simulated(timeoutMs, variant, slowdown), options, rules);
   const partsOf = (variant: Variant) => ({
     processes: readyMade(processesOf(machine, settingsOf(variant), about, values, variant.attemptsMax)),
@@ -295,7 +304,7 @@ const setupOf = <State, Command, Answer, Query, Result>(
     windowMs,
     patienceMs,
     adversaryIn: "consensus/flp",
-    ...(machine.afterRestore && { notTried: "afterRestore, because no run restores a backup" }),
+    ...(notTried !== "" && { notTried }),
   };
 };
 

@@ -11,6 +11,7 @@ import {
 import type { UnknownMachine } from "../log-steps.ts";
 import { upgradeProperties } from "./properties.ts";
 import { upgradingHost } from "./upgrading-host.ts";
+import { upgradingReplica } from "./upgrading-replica.ts";
 
 /** The time between two restarts, which is enough for an election and a few calls. */
 const stageMs = 300;
@@ -20,24 +21,27 @@ const firstMs = 800;
 /** Minimum calls of each client, so that every stage has some. */
 const callsMin = 10;
 
-/** A scenario's state machine, the module that hosts it, and what the scenario leaves out. */
+/** A scenario's state machine, the modules that depend on it, and what the scenario leaves out. */
 interface Version {
   readonly machine: UnknownMachine;
   readonly host: ErasedModule;
+  readonly replica: ErasedModule;
   readonly notTried: string | undefined;
 }
 
 const versionOf = (scenario: AnyScenario, which: string): Version => {
   const seen = new Map<string, unknown>();
   const keep = (name: string) => (value: unknown) => seen.set(name, value).get(name);
-  const { setup } = prepare(scenario, {}, {}, { rules: { machine: keep("machine"), host: keep("host") } });
-  if (seen.size < 2)
+  const rules = { machine: keep("machine"), host: keep("host"), replica: keep("replica") };
+  const { setup } = prepare(scenario, {}, {}, { rules });
+  if (seen.size < Object.keys(rules).length)
     throw new UsageError(
       `the ${which} scenario, ${scenario.id}, has no replicated state machine: make it with replicate(machine).scenario({ … })`,
     );
   return {
     machine: seen.get("machine") as UnknownMachine,
     host: seen.get("host") as ErasedModule,
+    replica: seen.get("replica") as ErasedModule,
     notTried: setup.notTried,
   };
 };
@@ -93,6 +97,7 @@ export const upgradeScenario = (from: AnyScenario, to: AnyScenario): AnyScenario
         {
           ...rules,
           host: () => upgradingHost(old.host, next.host, version),
+          replica: (oldReplica: ErasedModule) => upgradingReplica(oldReplica, next.replica),
         },
         settings,
       );

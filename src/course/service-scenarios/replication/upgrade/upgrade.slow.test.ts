@@ -85,6 +85,13 @@ describe("an upgrade", () => {
     expect(notHolding({ ...old, access }, 1)).toContainEqual(starting(clause));
   });
 
+  it.each<[string, Partial<typeof old>]>([
+    ["setting", { setting: 1, apply: (state, by, turn) => old.apply(state, by + (turn.setting ?? 0), turn) }],
+    ["policy", { policy: { propose: () => 1, adopt: (state) => void state.count++ } }],
+  ])("the upgrade check fails if only the new version follows the %s of a new leader", (_, added) => {
+    expect(notHolding({ ...old, ...added }, 3)).toContainEqual(starting("UPG1 violated"));
+  });
+
   it("the upgrade check fails if the state hash differs", () => {
     expect(notHolding({ ...migrated, hash: hashPlain53 }, 1)).toContainEqual(starting("UPG1 violated.*another hash"));
   });
