@@ -30,7 +30,9 @@ export const stateAfter = <State, Input, Output>(
   for (const operation of order) {
     const after = stepOf(specification, state, operation);
     if (after === illegal)
-      throw new SpecificationError(`${specification.name}: its register view disagrees with its step function`);
+      throw new SpecificationError(
+        `${specification.name}: an order that fitted no longer does; it may depend on something outside its state, or have a wrong register view`,
+      );
     state = after;
   }
   return state;

@@ -205,7 +205,7 @@ export class Transitions<State, Input, Output> {
     const next = after === illegal ? noState : this.#states.idOf(after);
     if (next !== noState && next !== state && this.#readOnly[action]) {
       throw new SpecificationError(
-        `${this.#specification.name}: an operation declared read-only changed the state; check readOnly`,
+        `${this.#specification.name}: a query or another read-only operation changed the state; let it work on a copy, or correct readOnly`,
       );
     }
     if (next === noState) this.#selective[action] = true;
