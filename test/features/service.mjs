@@ -184,7 +184,7 @@ export const service = {
     sources: [
       "src/tools/user-files/compare-compilers",
       "src/tools/user-files/hidden-loads",
-      "src/service/host/directory/last-compiler",
+      "src/service/host/directory/last-starter",
     ],
     works: tests("test/e2e/cli/older-logs.slow.test.ts", "runs as in the simulator", "is compared only until"),
     refuses: "test/e2e/cli/older-logs.slow.test.ts: names an edit that keeps the old behaviour",

@@ -69,6 +69,16 @@ const copyPart = (value: unknown, copies: Copies): unknown => {
   return copy;
 };
 
+const copyWhole = <State>(state: State, copies: Copies): State => {
+  try {
+    return copyPart(state, copies) as State;
+  } catch (error) {
+    if (error !== unlocatedError && !isRangeError(error)) throw error;
+    copies.clear();
+    return state;
+  }
+};
+
 /**
  * Copies the result of an `init`, so that processes and runs don't share a constant that it refers to. Unlike a `clone`,
  * the copy behaves as the original does on a real host:
@@ -78,11 +88,11 @@ const copyPart = (value: unknown, copies: Copies): unknown => {
  * - A state with a function, a class instance, an accessor or a cycle is returned as it is. Such a part may refer to the
  *   other parts in ways that no copy can follow.
  */
-export const copyInitial = <State>(state: State): State => {
-  try {
-    return copyPart(state, new Map()) as State;
-  } catch (error) {
-    if (error === unlocatedError || isRangeError(error)) return state;
-    throw error;
-  }
+export const copyInitial = <State>(state: State): State => copyWhole(state, new Map());
+
+/** The objects of a state that `copyInitial` replaces, each before its parts. */
+export const replacedObjectsOf = (state: unknown): ReadonlySet<object> => {
+  const copies: Copies = new Map();
+  copyWhole(state, copies);
+  return new Set(copies.keys().filter((original) => copies.get(original) !== original));
 };

@@ -75,7 +75,7 @@ export const acquireResources = async (options: NodeHostOptions, storage: Storag
     });
     signal?.throwIfAborted();
     const { damage, onDamage, hasOneCompiler = false } = repairOptionsOf(options);
-    const records = await HostRecords.open(log, hasOneCompiler);
+    const records = await HostRecords.open(log, hasOneCompiler ? "serve" : "application");
     const { files } = storage;
     const fileStore =
       files.readNow &&

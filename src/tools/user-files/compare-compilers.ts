@@ -16,11 +16,12 @@ import { importedFiles, project, urlOfImportInNode } from "./module-hooks.ts";
 import { isInPackage, needsCompiler } from "./module-path.ts";
 
 type CompilerOptions = NonNullable<TsconfigRaw["compilerOptions"]>;
-type Side = "before" | "now";
+type Side = (typeof sides)[number];
 
 /** The static imports of a file under both compilers, and the edits that its other code needs. */
 type ComparedFile = { readonly [side in Side]: readonly LocatedImport[] } & { readonly edits: readonly string[] };
 
+const sides = ["before", "now"] as const;
 const stripsTypes = Boolean(process.features.typescript);
 const strictDirective = /^"use strict";\n/m;
 
@@ -69,6 +70,14 @@ const aliasEdits = (path: string): readonly string[] =>
     if (now === undefined || now.path === before!.path) return [];
     return `${path} got the package "${specifier}", not ${now.path}: remove that alias ("paths" or "baseUrl") from its tsconfig.json.`;
   });
+
+/** Both compilers obey tsconfig.json in a file with JSX, so an edit of the settings would change such a file. */
+const jsxEdits = (paths: readonly string[], edits: readonly string[]): readonly string[] => {
+  const [first, ...others] = paths.filter((path) => /\.[jt]sx$/.test(path));
+  if (first === undefined || !edits.some((edit) => edit.endsWith("its tsconfig.json."))) return [];
+  const files = others.length === 0 ? first : `${first} and the other .tsx and .jsx files`;
+  return [`First move ${files} to a folder with a copy of today's tsconfig.json, because JSX needs the old settings.`];
+};
 
 const compareTypeScript = (path: string): ComparedFile => {
   const code = compileFile(path, {});
@@ -131,6 +140,7 @@ const hasEffects = (path: string): boolean => {
 class Comparison {
   readonly files = new Map<string, ComparedFile>();
   readonly #effects = new Map<string, boolean>();
+  readonly #cyclic = new Map<string, boolean>();
   readonly #roots = new Set<string>();
   #runsAlike = true;
 
@@ -153,15 +163,15 @@ class Comparison {
       edits,
       this.#runsAlike ? [] : this.#importEdits(path),
     ]);
-    return [...new Set(all.flat())];
+    const edits = [...new Set(all.flat())];
+    return [...jsxEdits([...this.files.keys()], edits), ...edits];
   }
 
   /** The files in the order in which an import of `root` runs them. */
   #order(root: string, side: Side, seen = new Set<string>()): readonly string[] {
     if (seen.has(root)) return [];
     seen.add(root);
-    if (!this.files.has(root)) this.files.set(root, compareFile(root));
-    return [...this.files.get(root)![side].flatMap(({ path }) => this.#order(path, side, seen)), root];
+    return [...this.#compared(root)[side].flatMap(({ path }) => this.#order(path, side, seen)), root];
   }
 
   /** The edits that give a file the imports that it had, in their order. */
@@ -181,9 +191,34 @@ class Comparison {
     return [...edits, `${path} ran unused imports too, or had another order: begin it with \`${lines}\`.`];
   }
 
+  /** The files whose position in the order can matter. */
   #withEffects(paths: readonly string[]): readonly string[] {
-    for (const path of paths) if (!this.#effects.has(path)) this.#effects.set(path, hasEffects(path));
-    return paths.filter((path) => this.#effects.get(path));
+    return paths.filter((path) => this.#hasEffects(path) || this.#mayBeReadEarly(path));
+  }
+
+  #hasEffects(path: string): boolean {
+    return this.#effects.getOrInsertComputed(path, hasEffects);
+  }
+
+  /** In a cycle, a file may read the declarations of another one before that has run. */
+  #mayBeReadEarly(path: string): boolean {
+    return this.#cyclic.getOrInsertComputed(path, () =>
+      sides.some((side) => {
+        const reached = this.#reachedFrom(path, side);
+        return reached.has(path) && reached.values().some((other) => this.#hasEffects(other));
+      }),
+    );
+  }
+
+  #reachedFrom(root: string, side: Side): ReadonlySet<string> {
+    const importsOf = (path: string): readonly string[] => this.#compared(path)[side].map((one) => one.path);
+    const reached = new Set(importsOf(root));
+    for (const path of reached) for (const imported of importsOf(path)) reached.add(imported);
+    return reached;
+  }
+
+  #compared(path: string): ComparedFile {
+    return this.files.getOrInsertComputed(path, compareFile);
   }
 }
 

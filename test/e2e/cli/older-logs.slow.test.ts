@@ -73,6 +73,8 @@ const exportingList = 'export { result } from "./list.ts";';
 const unusedImport = `import { a } from "./a.ts"; ${exportingList}`;
 const reordered = `import { a } from "./a"; import { b } from "./b.ts"; import { Module } from "quorate";
 export const sum = a + b; ${exportingList}`;
+const cycleEntry = `import { Order } from "./orders.ts"; import { feeOf } from "./fees.ts";
+export const result = feeOf();`;
 const decorated =
   "const d = () => {}; class S { owner?: 1; n = 0; @d m() {} }\nexport const result = Object.keys(new S());";
 const mode = 'try { Object.freeze({ a: 1 }).a = 2; exports.result = "sloppy"; } catch { exports.result = "strict"; }';
@@ -80,6 +82,8 @@ const shadowing = (name: string): string =>
   `new Map(); const f = () => { class ${name} {} return ${name}.name; };\nexport const result = f();`;
 
 const fields = "export class State { owner?: string }";
+const withView = (path: string): string => `import { State } from "${path}"; class Own { owner?: string }
+export const result = [new Own(), new State()].map((one) => Object.keys(one).length);`;
 
 interface Difference {
   readonly files: Files;
@@ -113,6 +117,17 @@ const differences: { readonly [name: string]: Difference } = {
     message: 'main.ts has class fields: set "useDefineForClassFields": true',
     edited: tsconfig({ target: "es2020", useDefineForClassFields: true }),
   },
+  "class fields beside a .tsx file, which has always obeyed tsconfig.json": {
+    files: { "main.ts": withView("./view.tsx"), "view.tsx": fields, ...tsconfig({ target: "es2020" }) },
+    before: "1,0",
+    message: "view.tsx to a folder with a copy of today's tsconfig.json",
+    edited: {
+      "main.ts": withView("./web/view.tsx"),
+      "web/view.tsx": fields,
+      "web/tsconfig.json": tsconfig({ target: "es2020" })["tsconfig.json"]!,
+      ...tsconfig({ target: "es2020", useDefineForClassFields: true }),
+    },
+  },
   "class fields beside legacy decorators": {
     files: { "main.ts": decorated, ...tsconfig({ target: "es2021", experimentalDecorators: true }) },
     before: "owner,n",
@@ -130,6 +145,16 @@ const differences: { readonly [name: string]: Difference } = {
     before: "b,a",
     message: 'main.ts ran unused imports too, or had another order: begin it with `import "./b.ts"; import "./a";`.',
     edited: { "main.ts": `import "./b.ts"; import "./a"; ${reordered}` },
+  },
+  "an unused import that decided where a cycle begins": {
+    files: {
+      "main.ts": cycleEntry,
+      "orders.ts": 'import { fee } from "./fees.ts"; export type Order = 1; export const defaults = { fee };',
+      "fees.ts": 'import { defaults } from "./orders.ts"; export var fee = 3; export const feeOf = () => defaults.fee;',
+    },
+    before: "3",
+    message: 'begin it with `import "./orders.ts"; import "./fees.ts";`.',
+    edited: { "main.ts": `import "./orders.ts"; import "./fees.ts"; ${cycleEntry}` },
   },
   "an unused import that only tsconfig.json keeps": {
     files: {
@@ -291,6 +316,35 @@ export const result = umd ?? "orders require an id"; export const later = () => 
   });
 });
 
+const identityIn = (folder: string) =>
+  JSON.parse(readFileSync(join(folder, "data", "replica-0", "replica.json"), "utf8"));
+
+/** Starts a cluster, and returns the answer to one more command. Rejects with the exit code and stderr. */
+const nextSum = async (folder: string, main = command, whileUp = (): unknown => null): Promise<unknown> => {
+  const data = join(folder, "data");
+  const own = ["--machine", join(folder, "machine.ts")];
+  const child = spawn(process.execPath, [main, "up", "--replicas", "1", "--data", data, ...own, "--json"]);
+  const finished = Promise.all([once(child, "close"), text(child.stderr)]);
+  try {
+    const failed = finished.then(([[status], stderr]) => Promise.reject({ status, stderr }));
+    await Promise.race([once(child.stdout, "data"), failed]);
+    await using client = await connect(shape, { cluster: join(data, "cluster.json") });
+    const sum = await client.execute(1);
+    whileUp();
+    return sum;
+  } finally {
+    child.kill("SIGINT");
+    await finished;
+  }
+};
+
+let previous: string;
+beforeAll(() => {
+  const build = unpack(previousRelease, "build", join(scratch, "build"));
+  symlinkSync(fileURLToPath(new URL("../../../node_modules", import.meta.url)), join(build, "node_modules"));
+  previous = join(build, "dist", "cli", "main.js");
+});
+
 describe("a state machine with a field that its subclass declares again", () => {
   const machine = `class Rules { fee = 3; }
 class ShopRules extends Rules { fee!: number; }
@@ -298,30 +352,23 @@ export const machine = { name: "fees", version: 1, init: () => ({ sum: 0 }), que
   apply: (state: { sum: number }) => (state.sum += new ShopRules().fee ?? 1) };`;
   const assigning = tsconfig({ target: "es2021" });
   const defining = tsconfig({ target: "es2021", useDefineForClassFields: true });
-  const identityIn = (folder: string) =>
-    JSON.parse(readFileSync(join(folder, "data", "replica-0", "replica.json"), "utf8"));
-
-  /** Starts a cluster, and returns the sum of the fees after one more command. Rejects with the exit code and stderr. */
-  const nextSum = async (folder: string, main = command): Promise<unknown> => {
-    const data = join(folder, "data");
-    const own = ["--machine", join(folder, "machine.ts")];
-    const child = spawn(process.execPath, [main, "up", "--replicas", "1", "--data", data, ...own, "--json"]);
-    const finished = Promise.all([once(child, "close"), text(child.stderr)]);
-    try {
-      const failed = finished.then(([[status], stderr]) => Promise.reject({ status, stderr }));
-      await Promise.race([once(child.stdout, "data"), failed]);
-      await using client = await connect(shape, { cluster: join(data, "cluster.json") });
-      return await client.execute(1);
-    } finally {
-      child.kill("SIGINT");
-      await finished;
-    }
-  };
 
   it("runs as in the simulator in a new directory, which then needs the feature", async () => {
     const folder = join(scratch, "new");
     writeFiles(folder, { "machine.ts": machine, ...assigning });
     expect([await nextSum(folder), await nextSum(folder)]).toEqual([3, 6]);
+    expect(identityIn(folder).features).toContain("one compiler");
+  });
+
+  it("needs the feature in a restored directory too", async () => {
+    const folder = join(scratch, "restored");
+    const data = ["--data", join(folder, "data")];
+    const snapshot = join(folder, "snapshot");
+    writeFiles(folder, { "machine.ts": machine, ...assigning });
+    await nextSum(folder, command, () => quorate(["snapshot", "save", snapshot, ...data]));
+    rmSync(join(folder, "data", "replica-0"), { recursive: true });
+    expect(quorate(["snapshot", "restore", snapshot, ...data])).toMatchObject({ status: 0 });
+    expect(await nextSum(folder)).toBe(6);
     expect(identityIn(folder).features).toContain("one compiler");
   });
 
@@ -332,9 +379,6 @@ export const machine = { name: "fees", version: 1, init: () => ({ sum: 0 }), que
   };
 
   it("is compared only until a start has marked its older directory, and again after a return to 0.6.0", async () => {
-    const build = unpack(previousRelease, "build", join(scratch, "build"));
-    symlinkSync(fileURLToPath(new URL("../../../node_modules", import.meta.url)), join(build, "node_modules"));
-    const previous = join(build, "dist", "cli", "main.js");
     const folder = join(scratch, "older");
     writeFiles(folder, { "machine.ts": machine, ...assigning });
     expect(await nextSum(folder, previous)).toBe(1);
@@ -355,6 +399,45 @@ export const machine = { name: "fees", version: 1, init: () => ({ sum: 0 }), que
     expect(await nextSum(folder)).toBe(3);
     await runEmbedded(join(folder, "data", "replica-0.json"));
     await expect(nextSum(folder)).rejects.toEqual(refusal);
+  });
+});
+
+describe("a state machine whose init returns a constant", () => {
+  const machineWith = (phase: string, isOpen: string): Files => ({
+    "machine.ts": `const open = { name: "open" };
+export const machine = { name: "fees", version: 1, init: () => ({ phase: ${phase}, sum: 0 }), query: () => null,
+  apply: (state) => (${isOpen} ? ++state.sum : "closed") };`,
+  });
+  const comparing = machineWith("open", "state.phase === open");
+  const refusal = expect.stringContaining('Your `init` returns the same object at each call, {name: "open"}');
+
+  it("is refused on an older directory, also if it is embedded, until the edit is made", async () => {
+    const folder = join(scratch, "constant");
+    writeFiles(folder, comparing);
+    expect(await nextSum(folder, previous)).toBe(1);
+    const content = contentOf(join(folder, "data", "replica-0"));
+    await expect(nextSum(folder)).rejects.toEqual({ status: 64, stderr: refusal });
+    const open = { name: "open" };
+    const embedded = replicatedService({ ...shape, init: () => ({ open }) });
+    await expect(embed(embedded, { config: join(folder, "data", "replica-0.json") })).rejects.toMatchObject({
+      message: refusal,
+    });
+    expect(contentOf(join(folder, "data", "replica-0"))).toEqual(content);
+    writeFiles(folder, machineWith("structuredClone(open)", 'state.phase.name === "open"'));
+    expect(await nextSum(folder)).toBe(2);
+  });
+
+  it("starts on an older directory if the constant is frozen, and keeps its identity", async () => {
+    const folder = join(scratch, "frozen");
+    writeFiles(folder, machineWith("Object.freeze(open)", "state.phase === open"));
+    expect([await nextSum(folder, previous), await nextSum(folder)]).toEqual([1, 2]);
+  });
+
+  it("runs in a new directory, which then needs the feature", async () => {
+    const folder = join(scratch, "new constant");
+    writeFiles(folder, machineWith("open", 'state.phase.name === "open"'));
+    expect([await nextSum(folder), await nextSum(folder)]).toEqual([1, 2]);
+    expect(identityIn(folder).features).toContain("copied init");
   });
 });
 

@@ -1,5 +1,5 @@
 import { existsSync, realpathSync } from "node:fs";
-import { lastCompilerOf } from "../../../service/host/directory/last-compiler.ts";
+import { lastStarterOf } from "../../../service/host/directory/last-starter.ts";
 import { DirectoryRefusedError } from "../../../service/host/errors.ts";
 import { nodeFiles } from "../../../service/host/files/node-files.ts";
 import { oneCompilerFeature } from "../../../service/host/transport/features.ts";
@@ -36,17 +36,19 @@ const checkOlderLog = (directory: string, file: string): void => {
   const edits = existsSync(file) ? editsForOlderLog(realpathSync(file)) : [];
   if (edits.length === 0) return;
   throw new DirectoryRefusedError(
-    `${directory} was last used by an older release or by an embedded replica, which compiled your state machine differently. So its log might replay to another state. The directory is unchanged. If an application ran a build of your state machine, name the built file as "machine". Otherwise, to keep the old behaviour, make these edits for every replica, and start again. ${edits.join(" ")}`,
+    `${directory} was last used by an older release or by an embedded replica, which compiled your state machine differently. So its log might replay to another state. The directory is unchanged. If an application ran your state machine through a compiler of its own, such as tsc or tsx, make no edit: start that application again, and move the data with \`quorate snapshot\`. Otherwise, to keep the old behaviour, make these edits for every replica, and start again. ${edits.join(" ")}`,
   );
 };
 
 const loadFor = async (directory: string, file: string): Promise<AnyService & ServedService> => {
-  const last = await lastCompilerOf(nodeFiles, directory);
+  const last = await lastStarterOf(nodeFiles, directory);
+  const hadOtherCompiler = last === "unrecorded" || last === "application";
+  const isNew = last === "none" || last === "restore";
   // Check also if loading fails, since the difference may be the cause.
-  const exports = await importStateMachine(file).finally(() => last === "other" && checkOlderLog(directory, file));
+  const exports = await importStateMachine(file).finally(() => hadOtherCompiler && checkOlderLog(directory, file));
   const service = { ...serviceIn(exports, file), hasOneCompiler: true };
   // A new replica may get its log from members with the other compiler. If that matters, the feature keeps them away.
-  const needsFeature = last === "none" && editsForOlderLog(realpathSync(file)).length > 0;
+  const needsFeature = isNew && editsForOlderLog(realpathSync(file)).length > 0;
   return needsFeature ? { ...service, neededFeature: oneCompilerFeature } : service;
 };
 

@@ -9,6 +9,14 @@ import type { FoundingRecord } from "../founding/founding.ts";
  */
 export type Boot = readonly [incarnation: Incarnation, token: string];
 
+/**
+ * What opens a directory: `quorate serve` with a state machine that it has compiled, a restore, which applies no
+ * command, or any other program.
+ */
+export type Starter = "serve" | "restore" | "application";
+
+export type StarterRecord = readonly [boots: number, starter: Starter];
+
 /** The part of the log that host records use. */
 interface RecordLog {
   readonly image: DiskImage;
@@ -20,10 +28,10 @@ export const hostPath = "(host)";
 /** The record with the number of starts. */
 export const bootsRecord = "boots";
 /**
- * The record with the number of starts, as of the last one whose state machine was compiled as in the simulator. Every
- * release counts its starts, so any other start outdates this record, even if it does not know the record.
+ * The record of the last `Starter`, with the number of starts at that time. Every release counts its starts, so a start
+ * outdates this record even if it does not know the record.
  */
-export const oneCompilerRecord = "boots with one compiler";
+export const starterRecord = "starter";
 /** Number of boots that a directory remembers. */
 const bootsKept = 64;
 const tokenBytes = 4;
@@ -65,7 +73,7 @@ export class HostRecords {
    *
    * @throws DirectoryRefusedError if the directory must not be used any more.
    */
-  static async open(log: RecordLog, hasOneCompiler: boolean): Promise<HostRecords> {
+  static async open(log: RecordLog, starter: Starter): Promise<HostRecords> {
     const own = log.image.get(hostPath);
     const records = own?.records ?? new Map<string, unknown>();
     const retired = records.get("retired");
@@ -79,9 +87,12 @@ export class HostRecords {
       [incarnation, randomBytes(tokenBytes).toString("hex")],
     ];
     const made = new HostRecords(log, records, boots, isUsed);
-    // One frame holds the count and the mark, so that no crash separates them.
-    const mark = hasOneCompiler && { [oneCompilerRecord]: incarnation + 1 };
-    await made.#set({ [bootsRecord]: incarnation + 1, "boot tokens": boots, ...mark });
+    // One frame holds the count and the starter, so that no crash separates them.
+    await made.#set({
+      [bootsRecord]: incarnation + 1,
+      "boot tokens": boots,
+      [starterRecord]: [incarnation + 1, starter] satisfies StarterRecord,
+    });
     return made;
   }
 

@@ -9,6 +9,9 @@ export const introductionsFeature = "introductions";
 /** The feature of replicas that compile a user's state machine as the simulator does. */
 export const oneCompilerFeature = "one compiler";
 
+/** The feature of replicas that copy the result of `init`. */
+export const copiedInitFeature = "copied init";
+
 /**
  * The features that `oldestRelease` has. A replica without them is refused, so code uses them without a check. They are
  * still announced, because that release checks for them.
@@ -35,7 +38,7 @@ const requiredFeatures: readonly string[] = [
  * The features that `oldestRelease` lacks. A message, log entry or snapshot format that needs one is used only with
  * replicas that announce it.
  */
-const negotiatedFeatures: readonly string[] = [oneCompilerFeature];
+const negotiatedFeatures: readonly string[] = [oneCompilerFeature, copiedInitFeature];
 
 /** The names of all features of this release. */
 export const featureNames: readonly string[] = [...requiredFeatures, ...negotiatedFeatures];

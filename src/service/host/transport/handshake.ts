@@ -171,7 +171,7 @@ export class Handshake {
     if (missing.length > 0)
       return refuse(
         "older release",
-        `member ${from} runs an older release, which cannot read the log (it does not know ${missing.join(", ")}): upgrade that member`,
+        `member ${from} runs an older release, which cannot read the log (it lacks the feature "${missing.join('", "')}"): upgrade that member`,
       );
     // Checked after the release, so that a peer whose greeting lacks these fields learns the upgrade step.
     if (!hasDirectoryInfo(hello)) return refuse("protocol", `member ${from} does not describe its data directory`);

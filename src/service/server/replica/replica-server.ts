@@ -9,6 +9,7 @@ import { Repairs } from "./repairs.ts";
 import type { ReplicaEvent } from "./replica-event.ts";
 import type { ReplicaServerOptions } from "./replica-options.ts";
 import { RunningReplica } from "./running-replica.ts";
+import { checkSharedInit } from "./shared-init.ts";
 
 /**
  * The configuration with the ports that a running replica actually got. A replica that was given port 0 must keep its
@@ -58,7 +59,7 @@ export class ReplicaServer implements AsyncDisposable {
     const { configuration, service, signal } = options;
     checkEtcd(configuration, service.machine.name === keyValueMachine().name);
     signal?.throwIfAborted();
-    const server = new ReplicaServer(options);
+    const server = new ReplicaServer({ ...options, service: await checkSharedInit(options) });
     await server.#startIncarnation().catch((error: unknown) => {
       server.#reportFatalDamage(error);
       throw error;

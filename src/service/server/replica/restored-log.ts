@@ -70,8 +70,7 @@ export class RestoredLog implements AsyncDisposable {
       { kind: "cut-before", path, name: "entries", index: index + 1 },
     );
     await this.#flush();
-    // This log has no commands, so no other compiler has applied any.
-    await (await HostRecords.open(this.#log, true)).found(founding, self);
+    await (await HostRecords.open(this.#log, "restore")).found(founding, self);
     await this.#log.close();
   }
 

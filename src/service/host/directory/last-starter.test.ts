@@ -8,16 +8,16 @@ import { NodeHost } from "../node-host.ts";
 import type { NodeHostOptions } from "../node-host-options.ts";
 import { withRepair } from "../repair/repair-options.ts";
 import { superblockNames } from "../repair/superblock-format.ts";
-import { type LastCompiler, lastCompilerOf } from "./last-compiler.ts";
+import { type LastStarter, lastStarterOf } from "./last-starter.ts";
 
 const idle = { name: "idle", source: "a test", init: () => ({}), upon: {} };
 
 // Only the lock is on the real disk.
-const directory = mkdtempSync(join(tmpdir(), "quorate-compiler-"));
+const directory = mkdtempSync(join(tmpdir(), "quorate-starter-"));
 afterAll(() => rmSync(directory, { recursive: true }));
 
 /** Starts and stops a node. Returns the files as a crash would leave them before each write, and at the end. */
-const start = async (files: MemoryFiles, compiler: LastCompiler): Promise<readonly MemoryFiles[]> => {
+const start = async (files: MemoryFiles, starter: LastStarter): Promise<readonly MemoryFiles[]> => {
   const crashes: MemoryFiles[] = [];
   files.before = async () => void crashes.push(files.copy());
   const options: NodeHostOptions = {
@@ -31,32 +31,32 @@ const start = async (files: MemoryFiles, compiler: LastCompiler): Promise<readon
     onIndication: () => undefined,
     onFailure: (error) => expect.fail(error.message),
   };
-  const host = await NodeHost.start(withRepair(options, { hasOneCompiler: compiler === "simulator" }));
+  const host = await NodeHost.start(withRepair(options, { hasOneCompiler: starter === "serve" }));
   await host.close();
   return [...crashes, files.copy()];
 };
 
-it.each<[LastCompiler, LastCompiler]>([
-  ["none", "simulator"],
-  ["simulator", "simulator"],
-  ["other", "simulator"],
-  ["simulator", "other"],
-  ["other", "other"],
-])("a crash during a start leaves the last compiler, %s, or the new one, %s", async (last, next) => {
+it.each<[LastStarter, LastStarter]>([
+  ["none", "serve"],
+  ["serve", "serve"],
+  ["application", "serve"],
+  ["serve", "application"],
+  ["application", "application"],
+])("a crash during a start leaves the last starter, %s, or the new one, %s", async (last, next) => {
   const files = new MemoryFiles();
   if (last !== "none") await start(files, last);
   const crashes = await start(files, next);
-  const found = await Promise.all(crashes.map((crashed) => lastCompilerOf(crashed, directory)));
-  expect(found.filter((compiler, at) => compiler !== found[at - 1])).toEqual([...new Set([last, next])]);
+  const found = await Promise.all(crashes.map((crashed) => lastStarterOf(crashed, directory)));
+  expect(found.filter((starter, at) => starter !== found[at - 1])).toEqual([...new Set([last, next])]);
   for (const crashed of crashes) {
-    await start(crashed, "other");
-    expect(await lastCompilerOf(crashed, directory)).toBe("other");
+    await start(crashed, "application");
+    expect(await lastStarterOf(crashed, directory)).toBe("application");
   }
 });
 
-it.each<LastCompiler>(["simulator", "other"])("without a superblock, the log names the compiler: %s", async (last) => {
+it.each<LastStarter>(["serve", "application"])("without a superblock, the log names the starter: %s", async (last) => {
   const files = new MemoryFiles();
   await start(files, last);
   for (const name of superblockNames) await files.remove(join(directory, name));
-  expect(await lastCompilerOf(files, directory)).toBe(last);
+  expect(await lastStarterOf(files, directory)).toBe(last);
 });

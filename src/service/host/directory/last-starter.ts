@@ -1,13 +1,10 @@
 import type { Files } from "../files/files.ts";
 import { findSuperblock } from "../repair/found-superblock.ts";
 import { readLog } from "../wal/read-log.ts";
-import { bootsRecord, hostPath, oneCompilerRecord } from "./host-records.ts";
+import { bootsRecord, hostPath, type Starter, type StarterRecord, starterRecord } from "./host-records.ts";
 
-/**
- * What compiled the state machine at the last start from a directory: the simulator's compiler, another one, or none,
- * because the directory has never been started.
- */
-export type LastCompiler = "simulator" | "other" | "none";
+/** A release that records no starter is "unrecorded". A directory that was never started has "none". */
+export type LastStarter = Starter | "unrecorded" | "none";
 
 /** The superblock gets these records before the log does. So the log is read only if the superblock lacks them. */
 const hostRecordsIn = async (files: Files, directory: string): Promise<ReadonlyMap<string, unknown>> => {
@@ -21,13 +18,10 @@ const hostRecordsIn = async (files: Files, directory: string): Promise<ReadonlyM
 };
 
 /** It changes nothing, so it needs no lock. */
-export const lastCompilerOf = async (files: Files, directory: string): Promise<LastCompiler> => {
-  try {
-    const records = await hostRecordsIn(files, directory);
-    if (!records.has(bootsRecord)) return "none";
-    return records.get(oneCompilerRecord) === records.get(bootsRecord) ? "simulator" : "other";
-  } catch {
-    // The start reports the damage.
-    return "other";
-  }
+export const lastStarterOf = async (files: Files, directory: string): Promise<LastStarter> => {
+  // If neither the superblock nor the log can be read, no command is replayed, and the start reports the damage.
+  const records = await hostRecordsIn(files, directory).catch(() => new Map<string, unknown>());
+  if (!records.has(bootsRecord)) return "none";
+  const [boots, starter] = (records.get(starterRecord) as StarterRecord | undefined) ?? [];
+  return boots === records.get(bootsRecord) ? starter! : "unrecorded";
 };
