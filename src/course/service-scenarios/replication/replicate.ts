@@ -169,7 +169,7 @@ const guarantees = <State, Command, Answer, Query, Result>(
   );
 
 /** The memory that the state of a simulated replica may take. A real replica derives it from the limits of its process. */
-const memoryBytes = 2 ** 30;
+const memoryBytes = 1_024 * 1_024 * 1_024;
 
 /** Default options in scenarios. They are small, so that short runs reach snapshots, hashes and expiry. */
 const simulated = (
