@@ -56,6 +56,8 @@ export interface ServiceOptions {
  */
 const defaultLimits: SessionLimits = { expiryMs: 60_000, sessionsMax: 10_000, commandsMax: 1_024 };
 
+export const limitsOf = ({ limits }: ServiceOptions): SessionLimits => ({ ...defaultLimits, ...limits });
+
 /** The module stacks that replicate a state machine. A host or the simulator runs them. */
 export interface ReplicatedService<State, Command, Answer, Query, Result> {
   readonly machine: StateMachine<State, Command, Answer, Query, Result>;
@@ -90,7 +92,7 @@ export const replicatedService = <State, Command, Answer, Query, Result>(
   checkMachine("replicatedService", machine);
   warnOfUnknownOptions("replicate", options, serviceOptions);
   const { hashEvery = 1_024, rules = {} } = options;
-  const limits: SessionLimits = { ...defaultLimits, ...options.limits };
+  const limits = limitsOf(options);
   const passMs = options.replica?.passMs ?? Math.ceil(limits.expiryMs / 4);
   const { replica: change = (correct: ErasedModule) => correct } = rules;
   const module = serviceReplica<Command, Answer, Query, Result>({

@@ -68,6 +68,15 @@ it.for<[Machine, string]>([
   await expect(check(machine)).rejects.toThrow(new RegExp(`violate[\\s\\S]*${cause.replaceAll(" ", "\\s+")}`));
 });
 
+it("a view that a later command changes is a violation, and a copy is none", async () => {
+  const viewing = (view: (state: State) => State): Machine => ({
+    ...holds(),
+    slicing: { view, slice: (chunk) => ({ chunk, next: null }), restore: (_state, chunk) => chunk as State },
+  });
+  await expect(check(viewing((state) => ({ ...state })))).rejects.toThrow(/changes\s+a\s+view/);
+  await check(viewing(structuredClone));
+});
+
 it("an apply that throws after a change violates termination, and not linearizability", async () => {
   const { passTime: _passTime, ...timeless } = holds();
   const apply = (state: State) => (state.expired++ === 1 ? JSON.parse("{") : state.expired);

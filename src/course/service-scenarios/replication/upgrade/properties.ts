@@ -14,6 +14,7 @@ import {
   takeEntryStep,
   type UnknownMachine,
 } from "../log-steps.ts";
+import { chunksOfView } from "../view-chunks.ts";
 
 /** One version of the state machine, with a state. */
 type Copy = readonly [machine: UnknownMachine, state: unknown];
@@ -23,7 +24,6 @@ const port = "replica.machine";
  * After each command, the queries seen so far are run on both versions. This limits how many distinct ones are kept.
  */
 const queriesMax = 32;
-const slicesMax = 100_000;
 
 /** The answer of a call, or "throws". All errors count as the same outcome, since replicas do not store their text. */
 const outcomeOf = (call: () => unknown): { readonly answer: unknown } | "throws" => {
@@ -117,16 +117,10 @@ const sameEffect: Comparison = (old, next, step, queries) => {
 /** Takes a snapshot with one version and restores it with the other. */
 const restoredBy = (reader: UnknownMachine, [writer, state]: Copy): Copy => {
   const slicing = slicingOf(writer);
-  const view = slicing.view(state);
   let restored = initialStateOf(reader);
-  let cursor: string | null = null;
-  for (let slices = 0; slices < slicesMax; slices++) {
-    const { chunk, next } = slicing.slice(view, cursor);
-    restored = slicingOf(reader).restore(restored, clone(chunk), writer.version);
-    if (next === null) return [reader, restored];
-    cursor = next;
-  }
-  throw new Error(`it has more than ${slicesMax} slices`);
+  for (const chunk of chunksOfView(slicing, slicing.view(state)))
+    restored = slicingOf(reader).restore(restored, chunk, writer.version);
+  return [reader, restored];
 };
 
 const sameAfterRestoring: Comparison = (old, next, step, queries) => {

@@ -1,4 +1,5 @@
-import type { ErasedModule } from "../../../../model/index.ts";
+import { describe, type ErasedModule, equal } from "../../../../model/index.ts";
+import { notTriedIn } from "../../../../tools/checkers/index.ts";
 import {
   type AnyScenario,
   type Fault,
@@ -10,8 +11,8 @@ import {
 } from "../../../../tools/simulator/index.ts";
 import type { UnknownMachine } from "../log-steps.ts";
 import { upgradeProperties } from "./properties.ts";
+import { switchingModule } from "./switching-module.ts";
 import { upgradingHost } from "./upgrading-host.ts";
-import { upgradingReplica } from "./upgrading-replica.ts";
 
 /** The time between two restarts, which is enough for an election and a few calls. */
 const stageMs = 300;
@@ -26,13 +27,14 @@ interface Version {
   readonly machine: UnknownMachine;
   readonly host: ErasedModule;
   readonly replica: ErasedModule;
+  readonly limits: unknown;
   readonly notTried: string | undefined;
 }
 
 const versionOf = (scenario: AnyScenario, which: string): Version => {
   const seen = new Map<string, unknown>();
   const keep = (name: string) => (value: unknown) => seen.set(name, value).get(name);
-  const rules = { machine: keep("machine"), host: keep("host"), replica: keep("replica") };
+  const rules = { machine: keep("machine"), host: keep("host"), replica: keep("replica"), limits: keep("limits") };
   const { setup } = prepare(scenario, {}, {}, { rules });
   if (seen.size < Object.keys(rules).length)
     throw new UsageError(
@@ -42,9 +44,31 @@ const versionOf = (scenario: AnyScenario, which: string): Version => {
     machine: seen.get("machine") as UnknownMachine,
     host: seen.get("host") as ErasedModule,
     replica: seen.get("replica") as ErasedModule,
+    limits: seen.get("limits"),
     notTried: setup.notTried,
   };
 };
+
+/** Refuses the changes that no upgrade may make. @throws UsageError. */
+const checkVersions = (old: Version, next: Version): void => {
+  const { name, version } = old.machine;
+  if (next.machine.name !== name)
+    throw new UsageError(
+      `the state machine "${name}" is now named "${next.machine.name}", and would refuse its snapshots: keep the name`,
+    );
+  if (next.machine.version < version)
+    throw new UsageError(
+      `the version of "${name}" goes down from ${version} to ${next.machine.version}, so it would refuse the old snapshots: are old and new swapped?`,
+    );
+  if (old.machine.onVolume !== undefined && next.machine.onVolume === undefined)
+    throw new UsageError(`"${name}" no longer has files, so it could not read its checkpoints: keep withFiles`);
+  if (!equal(old.limits, next.limits))
+    throw new UsageError(
+      `the limits of "${name}" change from ${describe(old.limits)} to ${describe(next.limits)}, so its log could replay to another state: keep them`,
+    );
+};
+
+const hasRestarted = (_s: object, io: object): boolean => (io as { readonly incarnation: number }).incarnation > 0;
 
 /** Restarts the replicas one by one, and spreads the calls over that time. Random crashes upgrade a replica earlier. */
 const rolling = (setup: Setup, replicas: number): Setup => {
@@ -74,15 +98,12 @@ const rolling = (setup: Setup, replicas: number): Setup => {
 export const upgradeScenario = (from: AnyScenario, to: AnyScenario): AnyScenario => {
   const old = versionOf(from, "old");
   const next = versionOf(to, "new");
-  const { name, version } = old.machine;
-  if (next.machine.name !== name)
-    throw new UsageError(
-      `the state machine "${name}" is now named "${next.machine.name}", and would refuse its snapshots: keep the name`,
-    );
-  if (next.machine.version < version)
-    throw new UsageError(
-      `the version of "${name}" goes down from ${version} to ${next.machine.version}, so it would refuse the old snapshots: are old and new swapped?`,
-    );
+  checkVersions(old, next);
+  const gainsFiles = old.machine.onVolume === undefined && next.machine.onVolume !== undefined;
+  const notTried = notTriedIn([
+    next.notTried,
+    gainsFiles ? "checkpoints, because new files stay in memory" : undefined,
+  ]);
   const base = from as unknown as Scenario;
   const calls = Math.max(callsMin, Number(base.parameters["calls"]?.default ?? 0));
   const upgrade: Scenario = {
@@ -96,15 +117,15 @@ export const upgradeScenario = (from: AnyScenario, to: AnyScenario): AnyScenario
         model,
         {
           ...rules,
-          host: () => upgradingHost(old.host, next.host, version),
-          replica: (oldReplica: ErasedModule) => upgradingReplica(oldReplica, next.replica),
+          host: () => upgradingHost(old.host, next.host, old.machine.version),
+          // A leader logs the `setting` and the `policy` of its own version.
+          replica: (oldReplica: ErasedModule) => switchingModule(oldReplica, next.replica, hasRestarted),
         },
         settings,
       );
       // SMR4 would read the states and snapshots of new replicas with the old code.
       const kept = setup.properties.filter(({ id }) => id !== "SMR4");
       const properties = [...upgradeProperties(old.machine, next.machine), ...kept];
-      const { notTried } = next;
       return rolling(
         { ...setup, properties, ...(notTried !== undefined && { notTried }) },
         Number(parameters["replicas"]),

@@ -1,7 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { runsOf } from "../../../../../test/support/scale.ts";
 import { hashPlain53 } from "../../../../model/index.ts";
-import type { StateMachine } from "../../../../service/replication/state-machine.ts";
+import { withFiles } from "../../../../service/replication/files/with-files.ts";
+import type { Slicing, StateMachine } from "../../../../service/replication/state-machine.ts";
 import { prepare, runCampaign } from "../../../../tools/simulator/index.ts";
 import { replicate } from "../replicate.ts";
 import { upgradeScenario } from "./upgrade.scenario.ts";
@@ -40,16 +41,32 @@ const migrated: typeof unmigrated = {
   },
 };
 
-const scenarioOf = <State>(machine: Counter<State>) =>
-  replicate(machine).scenario({
+const scenarioOf = <State>(machine: Counter<State>, options = {}) =>
+  replicate(machine, options).scenario({
     id: "test/counter",
     title: "A counter",
     calls: (draw, _client, call) =>
       call % 3 === 0 ? { kind: "query", query: null } : { kind: "execute", command: draw.between("by", 1, 9) },
   });
 
-const notHolding = <State>(machine: Counter<State>, runs = 2): readonly string[] =>
-  runCampaign(prepare(upgradeScenario(scenarioOf(old), scenarioOf(machine))), { runs, shrinkRunsMax: 0 })
+const countOnly: Slicing<{ count: number }> = {
+  view: (state) => ({ ...state }),
+  slice: ({ count }) => ({ chunk: { count }, next: null }),
+  restore: (state, chunk) => Object.assign(state, chunk),
+};
+
+const filesAt = (version: number) =>
+  withFiles(() => ({
+    ...old,
+    version,
+    hash: ({ count }) => hashPlain53({ count }),
+    slicing: countOnly,
+    checkpointing: countOnly,
+    maintain: () => false,
+  }));
+
+const notHolding = <State>(machine: Counter<State>, runs = 2, from = old): readonly string[] =>
+  runCampaign(prepare(upgradeScenario(scenarioOf(from), scenarioOf(machine))), { runs, shrinkRunsMax: 0 })
     .verdicts.filter(({ verdict }) => verdict !== "holds")
     .map(({ property, verdict, clause }) => `${property} ${verdict}: ${clause}`);
 
@@ -58,6 +75,19 @@ const starting = (pattern: string): unknown => expect.stringMatching(new RegExp(
 describe("an upgrade", () => {
   it("the upgrade check passes if a new state layout converts old snapshots and keeps the hash", () => {
     expect(notHolding(migrated, runsOf(30, 200))).toEqual([]);
+  });
+
+  it("the upgrade check passes if the state machine gains files or keeps them, and refuses to drop them", () => {
+    const onFiles = filesAt(1);
+    expect([notHolding(onFiles, runsOf(10, 150)), notHolding(filesAt(2), runsOf(10, 150), onFiles)]).toEqual([[], []]);
+    expect(() => notHolding(old, 1, onFiles)).toThrow(/keep withFiles/);
+  });
+
+  it("an upgrade that changes the limits of sessions is refused, and one that spells out a default is not", () => {
+    const upgradeTo = (sessionsMax: number) => () =>
+      upgradeScenario(scenarioOf(old), scenarioOf(old, { limits: { sessionsMax } }));
+    expect(upgradeTo(5)).toThrow(/limits of "counter" change/);
+    expect(upgradeTo(10_000)).not.toThrow();
   });
 
   it("if the new version answers a command differently, both the log replay and the replica comparison fail", () => {

@@ -1,6 +1,7 @@
 import type { ErasedModule } from "../../../../model/index.ts";
 import type { Host, HostIO } from "../../../../service/replication/apply/host-options.ts";
 import type { SnapshotChunk } from "../../../../service/replication/apply/service-snapshot.ts";
+import { switchingModule } from "./switching-module.ts";
 
 type Upgrading = Host & { isUpgraded: boolean };
 
@@ -15,21 +16,23 @@ export const upgradingHost = (from: ErasedModule, to: ErasedModule, versionFrom:
   };
   const isNewer = ({ incoming }: Upgrading, chunk: SnapshotChunk): boolean =>
     (chunk.kind === "service" ? chunk : incoming!).version > versionFrom;
-  const handlerOf =
-    (name: string) =>
+  const switching = switchingModule(from, to, (s) => (s as Upgrading).isUpgraded);
+  const restoring =
+    (name: string, chunkPosition: number) =>
     (state: object, io: object, ...args: readonly unknown[]): void => {
       const s = state as Upgrading;
-      const needsNew = !s.isUpgraded && name === "restore" && isNewer(s, args[2] as SnapshotChunk);
-      (s.isUpgraded || needsNew ? to : from).upon["request"]![name]!(s, io, ...args);
+      const needsNew = !s.isUpgraded && isNewer(s, args[chunkPosition] as SnapshotChunk);
+      (needsNew ? to : switching).upon["request"]![name]!(s, io, ...args);
       // Until the snapshot is complete, the state is still that of the old version.
       if (needsNew && s.incoming === null) upgrade(s, io as HostIO);
     };
+  const restores = { restore: restoring("restore", 2), restoreWithFiles: restoring("restoreWithFiles", 1) };
   return {
-    ...from,
+    ...switching,
     init: (site) => ({ ...from.init(site), isUpgraded: false }),
     start(s, io) {
       if ((io as HostIO).incarnation > 0) upgrade(Object.assign(s as Upgrading, to.init(io as HostIO)), io as HostIO);
     },
-    upon: { request: Object.fromEntries(Object.keys(from.upon["request"]!).map((name) => [name, handlerOf(name)])) },
+    upon: { ...switching.upon, request: { ...switching.upon["request"], ...restores } },
   };
 };
