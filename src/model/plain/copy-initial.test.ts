@@ -41,6 +41,15 @@ describe("the copy of an initial state", () => {
     expect("constructor" in copyInitial(Object.create(null))).toBe(false);
   });
 
+  it("keeps an object sealed, so that a new field is refused as in the original", () => {
+    const [sealed, closed] = copyInitial([Object.seal({ a: 1 }), Object.preventExtensions({ a: 1 })]);
+    expect([Object.isSealed(sealed), Object.isSealed(closed), Object.isExtensible(closed)]).toEqual([
+      true,
+      false,
+      false,
+    ]);
+  });
+
   it("keeps deeply frozen parts, and copies whatever a shallow freeze leaves open", () => {
     const nobody = Object.freeze({ kind: "nobody" });
     const table = freeze(new Map([[1, [2]]]));

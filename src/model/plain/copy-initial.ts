@@ -30,8 +30,9 @@ const copyFields = (value: object, copies: Copies): object => {
     isSame &&= Object.is(copy[key], part);
   }
   if (Object.getPrototypeOf(value) === null) Object.setPrototypeOf(copy, null);
-  if (!Object.isFrozen(value)) return copy;
-  return isSame ? value : Object.freeze(copy);
+  if (Object.isFrozen(value)) return isSame ? value : Object.freeze(copy);
+  if (Object.isSealed(value)) return Object.seal(copy);
+  return Object.isExtensible(value) ? copy : Object.preventExtensions(copy);
 };
 
 const copyCollection = (value: Map<unknown, unknown> | Set<unknown>, isMap: boolean, copies: Copies): object => {
@@ -90,7 +91,7 @@ const copyWhole = <State>(state: State, copies: Copies): State => {
  */
 export const copyInitial = <State>(state: State): State => copyWhole(state, new Map());
 
-/** The objects of a state that `copyInitial` replaces, each before its parts. */
+/** The objects of a state that `copyInitial` replaces. */
 export const replacedObjectsOf = (state: unknown): ReadonlySet<object> => {
   const copies: Copies = new Map();
   copyWhole(state, copies);

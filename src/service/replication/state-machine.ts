@@ -1,5 +1,4 @@
 import { clone, encodeCompact, hashPlain53, PlainDataError, refusalOf } from "../../model/index.ts";
-import { copyInitial } from "../../model/plain/copy-initial.ts";
 import { ENCODED_BYTES_MAX } from "../../model/plain/format.ts";
 import type { AccessControl } from "./access-control.ts";
 import type { Volume } from "./files/volume.ts";
@@ -153,7 +152,7 @@ export interface StateMachine<State, Command, Answer, Query = never, Result = ne
   readonly name: string;
   /** Increase it when the format of snapshots changes. A replica refuses a snapshot of a newer version than its own. */
   readonly version: number;
-  /** Returns the initial state. A replica copies it, unless it contains functions or class instances. */
+  /** Returns the initial state. If that includes a constant, replicas get copies, unless it has functions or classes. */
   init(): State;
   /** Applies a command to `state` and returns the answer. */
   apply(state: State, command: Command, turn: Turn): Answer;
@@ -281,12 +280,8 @@ export const synchronous = <T>(member: string, result: T): T => {
   throw new MachineStateError(`${member} returns a promise, but must not be async`);
 };
 
-/**
- * A new initial state. `init` may return a constant, but a replica needs an empty state for each snapshot that it
- * restores, and one process may run several replicas. @throws MachineStateError.
- */
-export const initialStateOf = <State>(machine: { init(): State }): State =>
-  copyInitial(synchronous("init", machine.init()));
+/** @throws MachineStateError. */
+export const initialStateOf = <State>(machine: { init(): State }): State => synchronous("init", machine.init());
 
 const notPlainText = (machine: string, why: string): string =>
   `the state of the machine "${machine}" is not plain data: ${why}`;

@@ -76,7 +76,9 @@ const jsxEdits = (paths: readonly string[], edits: readonly string[]): readonly 
   const [first, ...others] = paths.filter((path) => /\.[jt]sx$/.test(path));
   if (first === undefined || !edits.some((edit) => edit.endsWith("its tsconfig.json."))) return [];
   const files = others.length === 0 ? first : `${first} and the other .tsx and .jsx files`;
-  return [`First move ${files} to a folder with a copy of today's tsconfig.json, because JSX needs the old settings.`];
+  return [
+    `First move ${files} to a folder with a copy of the tsconfig.json that applies to each today, and mend the imports. Such files already obey it, so the following edits would change them, and no later start could tell.`,
+  ];
 };
 
 const compareTypeScript = (path: string): ComparedFile => {
@@ -128,9 +130,11 @@ const hasEffects = (path: string): boolean => {
     const plain = { format: "esm", keepNames: false, ignoreAnnotations: true, jsxSideEffects: true } as const;
     const code = compileFile(path, { ...plain, legalComments: "none" }).replace(/^export \{[^}]*\};$/m, "");
     const own = staticImports(code).reduceRight((text, { ss, se }) => text.slice(0, ss) + text.slice(se), code);
+    // In a cycle, `typeof` can tell whether an imported file has run. Unlike it, `void` counts as reading the name.
+    const reading = own.replaceAll(/\btypeof\b/g, "void");
     // The only annotations that are left are those that esbuild has proved itself, as for an enum.
     const options = { format: "iife", treeShaking: true, minify: true, legalComments: "none" } as const;
-    const shaken = withSyncEsbuild(({ transformSync }) => transformSync(own, options)).code;
+    const shaken = withSyncEsbuild(({ transformSync }) => transformSync(reading, options)).code;
     return shaken.replace('"use strict";', "").trim() !== "(()=>{})();";
   } catch {
     return true;

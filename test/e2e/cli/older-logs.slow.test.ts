@@ -120,7 +120,7 @@ const differences: { readonly [name: string]: Difference } = {
   "class fields beside a .tsx file, which has always obeyed tsconfig.json": {
     files: { "main.ts": withView("./view.tsx"), "view.tsx": fields, ...tsconfig({ target: "es2020" }) },
     before: "1,0",
-    message: "view.tsx to a folder with a copy of today's tsconfig.json",
+    message: "view.tsx to a folder with a copy of the tsconfig.json that applies to each today",
     edited: {
       "main.ts": withView("./web/view.tsx"),
       "web/view.tsx": fields,
@@ -153,6 +153,16 @@ const differences: { readonly [name: string]: Difference } = {
       "fees.ts": 'import { defaults } from "./orders.ts"; export var fee = 3; export const feeOf = () => defaults.fee;',
     },
     before: "3",
+    message: 'begin it with `import "./orders.ts"; import "./fees.ts";`.',
+    edited: { "main.ts": `import "./orders.ts"; import "./fees.ts"; ${cycleEntry}` },
+  },
+  "a cycle that is read only by typeof": {
+    files: {
+      "main.ts": cycleEntry,
+      "orders.ts": 'import { fee } from "./fees.ts"; export type Order = 1; export const kind = typeof fee;',
+      "fees.ts": 'import { kind } from "./orders.ts"; export var fee = 3; export const feeOf = () => kind;',
+    },
+    before: "number",
     message: 'begin it with `import "./orders.ts"; import "./fees.ts";`.',
     edited: { "main.ts": `import "./orders.ts"; import "./fees.ts"; ${cycleEntry}` },
   },
@@ -409,7 +419,7 @@ export const machine = { name: "fees", version: 1, init: () => ({ phase: ${phase
   apply: (state) => (${isOpen} ? ++state.sum : "closed") };`,
   });
   const comparing = machineWith("open", "state.phase === open");
-  const refusal = expect.stringContaining('Your `init` returns the same object at each call, {name: "open"}');
+  const refusal = expect.stringContaining("Your `init` returns constants, in state.phase, and");
 
   it("is refused on an older directory, also if it is embedded, until the edit is made", async () => {
     const folder = join(scratch, "constant");
@@ -417,20 +427,16 @@ export const machine = { name: "fees", version: 1, init: () => ({ phase: ${phase
     expect(await nextSum(folder, previous)).toBe(1);
     const content = contentOf(join(folder, "data", "replica-0"));
     await expect(nextSum(folder)).rejects.toEqual({ status: 64, stderr: refusal });
+    const recovery = quorate(["recover", "--config", join(folder, "data", "replica-0.json")]);
+    expect(recovery).toMatchObject({ status: 64, stderr: refusal });
     const open = { name: "open" };
-    const embedded = replicatedService({ ...shape, init: () => ({ open }) });
+    const embedded = replicatedService({ ...shape, init: () => ({ phase: open }) });
     await expect(embed(embedded, { config: join(folder, "data", "replica-0.json") })).rejects.toMatchObject({
       message: refusal,
     });
     expect(contentOf(join(folder, "data", "replica-0"))).toEqual(content);
-    writeFiles(folder, machineWith("structuredClone(open)", 'state.phase.name === "open"'));
-    expect(await nextSum(folder)).toBe(2);
-  });
-
-  it("starts on an older directory if the constant is frozen, and keeps its identity", async () => {
-    const folder = join(scratch, "frozen");
     writeFiles(folder, machineWith("Object.freeze(open)", "state.phase === open"));
-    expect([await nextSum(folder, previous), await nextSum(folder)]).toEqual([1, 2]);
+    expect(await nextSum(folder)).toBe(2);
   });
 
   it("runs in a new directory, which then needs the feature", async () => {
@@ -438,6 +444,42 @@ export const machine = { name: "fees", version: 1, init: () => ({ phase: ${phase
     writeFiles(folder, machineWith("open", 'state.phase.name === "open"'));
     expect([await nextSum(folder), await nextSum(folder)]).toEqual([1, 2]);
     expect(identityIn(folder).features).toContain("copied init");
+  });
+});
+
+describe("an older directory of a state machine whose init", () => {
+  const members = 'name: "fees", version: 1, query: () => null';
+  const olderFolder = async (source: string): Promise<string> => {
+    const folder = join(scratch, `${++projects}`);
+    writeFiles(folder, { "machine.ts": source });
+    expect(await nextSum(folder, previous)).toBe(1);
+    return folder;
+  };
+
+  it("keeps a reference to the state that it creates replays as before", async () => {
+    const folder = await olderFolder(`let items;
+export const machine = { ${members}, init: () => ({ items: (items = []) }),
+  apply: (state) => items.push(0) && state.items.length };`);
+    expect(await nextSum(folder)).toBe(2);
+  });
+
+  it.each([
+    [
+      "counts its calls",
+      `let id = 0; export const machine = { ${members}, init: () => ({ id: ++id }), apply: ({ id }) => id };`,
+      "returns another state at each call",
+    ],
+    [
+      "returns a constant on files",
+      `import { withFiles } from "quorate/machines"; const empty = { sum: 0 };
+const slicing = { view: (s) => ({ ...s }), slice: ({ sum }) => ({ chunk: { sum }, next: null }), restore: (_, c) => c };
+export const machine = withFiles(() => ({ ${members}, init: () => empty, apply: (state) => ++state.sum,
+  hash: ({ sum }) => sum, slicing, checkpointing: slicing }));`,
+      "returns constants, in the state",
+    ],
+  ])("%s is refused", async (_, source, message) => {
+    const refusal = { status: 64, stderr: expect.stringContaining(message) };
+    await expect(nextSum(await olderFolder(source))).rejects.toEqual(refusal);
   });
 });
 

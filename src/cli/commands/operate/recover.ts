@@ -5,6 +5,7 @@ import { keepingOwner } from "../../../service/host/directory/directory-owner.ts
 import { type ReplicaConfiguration, ReplicaServer, readReplicaConfiguration } from "../../../service/server/index.ts";
 import { markRestored } from "../../../service/server/replica/mark-restored.ts";
 import { MemberRegistry } from "../../../service/server/replica/member-registry.ts";
+import { checkSharedInit } from "../../../service/server/replica/shared-init.ts";
 import { addressOf, addressText } from "../../../service/wire/configuration-fields.ts";
 import { CliError, usage } from "../../../tools/errors/cli-error.ts";
 import { exitUnavailable } from "../../../tools/errors/exit-code.ts";
@@ -77,7 +78,8 @@ const recover = async (flags: RecoverFlags): Promise<number> => {
       "a cluster on PBFT cannot continue with one replica, which may lie: recover is only offered for clusters on Raft",
     );
   await checkNoLeader(configuration);
-  const service = await loadService(configuration);
+  // A refusal must come before the directory is marked.
+  const service = await checkSharedInit({ configuration, service: await loadService(configuration) });
   // This runs last, after the server has closed, and also after a failure.
   using _owner = keepingOwner(configuration.directory);
   const { floor } = await markRestored(configuration, (after) => restoreAfter(after, flags), { acceptsLoss: true });

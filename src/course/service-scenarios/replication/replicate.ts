@@ -13,11 +13,13 @@ import { type RaftOptions, type RaftRules, type ReplicatedLog, raft } from "../.
 import type { SnapshotChunk } from "../../../service/replication/apply/service-snapshot.ts";
 import { checkMachine } from "../../../service/replication/check-machine.ts";
 import type { ServiceClientOptions } from "../../../service/replication/client/client-options.ts";
+import { withCopiedInit } from "../../../service/replication/copied-init.ts";
 import type { Entry } from "../../../service/replication/entry.ts";
 import { logOptions } from "../../../service/replication/log-options.ts";
 import { scatteredIdOffset } from "../../../service/replication/replica/epochs.ts";
 import type { ForwardMessage } from "../../../service/replication/replica/forwarding.ts";
 import {
+  limitsOf,
   type ReplicatedService,
   replicatedService,
   type ServiceOptions,
@@ -41,6 +43,7 @@ import { slowdownOf, slowed } from "../../textbook/slow-network.setup.ts";
 import { checkedMachine } from "./checked-machine.ts";
 import { serviceLabels } from "./labels.ts";
 import { linearizableService } from "./linearizable-service.ts";
+import type { UnknownMachine } from "./log-steps.ts";
 import type { MachineSpecification } from "./machine-specification.ts";
 import { appliedAtMostOnce, callsAreAnswered, noAlarm, outcomesAreTrue, sameStateAtIndex } from "./properties.ts";
 import { sameReplicatedState } from "./same-replicated-state.ts";
@@ -54,6 +57,8 @@ export interface ReplicationRules extends ServiceRules, RaftRules {
   readonly machine?: <State, Command, Answer, Query, Result>(
     machine: StateMachine<State, Command, Answer, Query, Result>,
   ) => StateMachine<State, Command, Answer, Query, Result>;
+  /** @internal Learns the limits that a real replica would have. */
+  readonly limits?: (limits: SessionLimits) => void;
 }
 
 /** Describes a simulation scenario for a replicated service. */
@@ -244,12 +249,13 @@ const processesOf = <State, Command, Answer, Query, Result>(
 };
 
 /** The members of a state machine that no run reaches. */
-const membersNotTried = [
-  ["afterRestore", "afterRestore, because no run restores a backup"],
-  ["access", "access with a principal, because simulated clients have none"],
-  ["enable", "enable, because no run brings a feature into use"],
-  ["size", "size, because no run asks for a status"],
-] as const;
+const membersNotTried = (machine: UnknownMachine): readonly string[] => [
+  ...(machine.afterRestore ? ["afterRestore, because no run restores a backup"] : []),
+  ...(machine.access ? ["access with a principal, because simulated clients have none"] : []),
+  ...(machine.enable ? ["enable, because no run brings a feature into use"] : []),
+  ...(machine.size ? ["size, because no run asks for a status"] : []),
+  ...(machine.polling?.following ? ["polling.following, because no client follows a query"] : []),
+];
 
 const setupOf = <State, Command, Answer, Query, Result>(
   machine: StateMachine<State, Command, Answer, Query, Result>,
@@ -260,8 +266,9 @@ const setupOf = <State, Command, Answer, Query, Result>(
   const { timeoutMs, pauseMs = 60, pipelined = false, patienceMs = 10_000 } = about;
   const { windowMs = values.calls === 0 ? 800 : 400 } = about;
   const { replicas, clients, f, rules, slowdown } = values;
+  rules.limits?.(limitsOf(options));
   const candidates = Array.from({ length: replicas }, (_, node) => node);
-  const notTried = membersNotTried.flatMap(([member, text]) => (machine[member] ? text : [])).join("; ");
+  const notTried = membersNotTried(machine as UnknownMachine).join("; ");
   const settingsOf = (variant: Variant) => merged(simulated(timeoutMs, variant, slowdown), options, rules);
   const partsOf = (variant: Variant) => ({
     processes: readyMade(processesOf(machine, settingsOf(variant), about, values, variant.attemptsMax)),
@@ -339,7 +346,7 @@ export const replicate = <State, Command, Answer, Query = never, Result = never>
           f: integer("replicas that may stay down", Math.floor(((about.replicas ?? 3) - 1) / 2), 0, 4),
         },
         setup: ({ replicas, clients, calls, f }, _model, rules: Partial<ReplicationRules>, settings) =>
-          setupOf(machine, options, about, {
+          setupOf(withCopiedInit(machine), options, about, {
             replicas,
             clients,
             calls,

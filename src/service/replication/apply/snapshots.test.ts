@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
 import { manualHost } from "../../../../test/support/manual-host.ts";
 import { stack } from "../../../model/index.ts";
+import { withCopiedInit } from "../copied-init.ts";
 import type { StateMachine } from "../state-machine.ts";
 import { machineHost } from "./machine-host.ts";
 import { addChunk, beginRestore } from "./service-snapshot.ts";
@@ -23,7 +24,7 @@ it("a replica restores each snapshot into an empty state, even if `init` returns
     },
   };
   const limits = { expiryMs: 1_000, sessionsMax: 1, commandsMax: 1 };
-  const { machine, answers } = manualHost(stack(machineHost(list, { limits, hashEvery: 100 }), {}));
+  const { machine, answers } = manualHost(stack(machineHost(withCopiedInit(list), { limits, hashEvery: 100 }), {}));
   machine.boot();
   const header = { kind: "service", machine: "list", version: 1, timeMs: 0, addresses: new Map() };
   for (const items of [[1], [1, 2]]) {

@@ -1,4 +1,5 @@
 import { extended, type GrowingBytes, noBytes, sliceOfBytes } from "../../../model/files/growing-bytes.ts";
+import { copyInitial } from "../../../model/plain/copy-initial.ts";
 import { newMeter } from "../apply/work.ts";
 import { checkMachine } from "../check-machine.ts";
 import { initialStateOf, type MachineOnVolume, type Slicing, type StateMachine } from "../state-machine.ts";
@@ -45,6 +46,8 @@ const volumeIn = (files: FilesInMemory): Volume => {
   };
 };
 
+export const emptyVolume = (): Volume => volumeIn(noFiles());
+
 /** The files of a state that `withFiles` keeps in memory. */
 export const volumeInMemory = (state: object): Volume => volumeIn(filesOf(state));
 
@@ -89,7 +92,8 @@ export const withFiles = <State extends object, Command, Answer, Query = never, 
   const inMemory = wrappedMachine(sample, {
     init() {
       const files = noFiles();
-      return holding(initialStateOf(on(files)), files);
+      // The state gains a field, which a constant must not.
+      return holding(copyInitial(initialStateOf(on(files))), files);
     },
     apply: (state, command, turn) => finished(state, (machine) => machine.apply(state, command, turn)),
     query: (state, query) => of(state).query(state, query),

@@ -17,8 +17,9 @@ import {
   nextChunk,
   takeSnapshot,
 } from "../../replication/apply/service-snapshot.ts";
+import { withCopiedInit } from "../../replication/copied-init.ts";
 import { tableOf, volumeOf } from "../../replication/files/file-table.ts";
-import { initialStateOf, type SnapshotChunk, slicingOf } from "../../replication/index.ts";
+import { type SnapshotChunk, slicingOf } from "../../replication/index.ts";
 import { type StateSize, sizeOrNull } from "../../replication/state-machine.ts";
 import type { ServedService } from "./replica-options.ts";
 
@@ -72,7 +73,7 @@ export const restoreState = async (
   let state: IncomingSnapshot<unknown, unknown> | undefined;
   for await (const chunk of chunks) {
     blamingMachine(target, () => {
-      if (chunk.kind === "service") state = beginRestore(chunk, machine, initialStateOf(machine));
+      if (chunk.kind === "service") state = beginRestore(chunk, machine, withCopiedInit(machine).init());
       else addChunk(state!, chunk, portable);
     });
     await awaitStore(target, hasRoom);
