@@ -1,5 +1,5 @@
 import { execFileSync, spawnSync } from "node:child_process";
-import { existsSync, mkdirSync, rmSync, symlinkSync } from "node:fs";
+import { existsSync, mkdirSync, rmSync } from "node:fs";
 import { join, resolve } from "node:path";
 
 /**
@@ -14,9 +14,10 @@ export const builtRelease = (commit: string): string | undefined => {
   mkdirSync(sources, { recursive: true });
   execFileSync("git", ["archive", "-o", join(sources, "sources.tar"), commit]);
   execFileSync("tar", ["-xf", "sources.tar"], { cwd: sources });
-  symlinkSync(resolve("node_modules"), join(sources, "node_modules"));
-  // Not `npm run build`, which could install other packages into the clone's node_modules.
+  // A release may not compile with today's dependencies.
+  execFileSync("npm", ["ci", "--ignore-scripts", "--silent"], { cwd: sources, stdio: "inherit" });
+  // Not `npm run build`, which also builds the site.
   const script = 'process.exit((await import("./scripts/build/setup.mjs")).build() ? 0 : 1)';
-  execFileSync(process.execPath, ["--input-type=module", "-e", script], { cwd: sources });
+  execFileSync(process.execPath, ["--input-type=module", "-e", script], { cwd: sources, encoding: "utf8" });
   return sources;
 };
