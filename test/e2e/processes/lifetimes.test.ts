@@ -52,16 +52,18 @@ describe("SIGHUP while a replica starts", () => {
     const directory = join(folder, "hang-up");
     const machine = join(folder, "machine.mjs");
     const certificate = join(directory, "certificates", "member-0.crt");
-    // `init` runs after the certificates are read and before the replica serves clients.
+    // `hash` first runs after the certificates are read, for the status that the start waits for.
     writeFileSync(
       machine,
-      `import { rmSync } from "node:fs";
+      `import { existsSync, rmSync } from "node:fs";
       export const machine = {
         name: "machine", version: 1,
-        init: () => {
-          rmSync(${JSON.stringify(certificate)}, { force: true });
+        init: () => ({}),
+        hash: () => {
+          if (!existsSync(${JSON.stringify(certificate)})) return 0;
+          rmSync(${JSON.stringify(certificate)});
           process.kill(process.pid, "SIGHUP");
-          return {};
+          return 0;
         },
         apply: () => null, query: () => null,
       };`,
