@@ -114,7 +114,13 @@ describe("an entry", () => {
     "./node": ["model", "service"],
     "./scenarios": lab,
     ".": lab,
-    "./testing": ["model", "service", "tools", "programs/system.ts", "course/service-scenarios/replication/upgrade"],
+    "./testing": [
+      "model",
+      "service",
+      "tools",
+      "programs/system.ts",
+      ...["upgrade", "log-steps.ts", "view-chunks.ts"].map((name) => `course/service-scenarios/replication/${name}`),
+    ],
     // It only describes a system. The search worker loads the code that runs one.
     "./programs": ["programs/system.ts"],
   };

@@ -71,11 +71,9 @@ describe("the packed package", () => {
       expect.arrayContaining(["LICENSE", "README.md", "CHANGELOG.md", "SECURITY.md", "package.json"]),
     );
     // The manual links to the methods of the benchmarks, the mutants and the chaos runs.
-    expect(packed.filter((path) => /\.test|\.stamp|tsbuildinfo|tsconfig|^(test|scripts|bench)\//.test(path))).toEqual([
-      "bench/README.md",
-      "scripts/mutate/README.md",
-      "test/chaos/README.md",
-    ]);
+    expect(
+      packed.filter((path) => /\.test|\.stamp|tsbuildinfo|tsconfig.*json|^(test|scripts|bench)\//.test(path)),
+    ).toEqual(["bench/README.md", "scripts/mutate/README.md", "test/chaos/README.md"]);
     for (const path of entries.flatMap((name) => Object.values(manifest.exports[name]!)))
       expect(packed).toContain(path.slice("./".length));
   });
