@@ -11,8 +11,8 @@ import { isFast } from "./test-files.mjs";
 const numberMax = 1_000_000;
 /** With this distance between the first seeds of two numbers, every seed fits into 31 bits. */
 const seedsPerNumber = 2_000;
-/** A *round* runs each slice once. If the slices grow beyond `sliceSecondsMax`, raise this, but not above 25. */
-export const slicesPerRound = 23;
+/** A *round* runs each slice once. Don't raise this: if the slices grow beyond `sliceSecondsMax`, make tests cheaper. */
+export const slicesPerRound = 25;
 export const sliceSecondsMax = 600;
 /** A single test that takes longer runs only in the campaign. */
 const testSecondsMax = 300;

@@ -3,7 +3,7 @@ import { arenaOf, type Venue } from "./arena.ts";
 import type { Clip, Demonstration, Session } from "./clip.ts";
 import { driveRun } from "./drive-run.ts";
 import { judgeRun } from "./judge-run.ts";
-import { playClip } from "./play-clip.ts";
+import { playClip, playUnseen } from "./play-clip.ts";
 import { DeedPlayer } from "./players.ts";
 import { goalSeed } from "./session-link.ts";
 
@@ -14,7 +14,7 @@ const clipsMax = 40;
 export const playOn = (venue: Venue, session: Session, from: Clip): Clip => {
   let clip = from;
   const goesOn = (): boolean => !clip.judgement.isReached && !clip.isAtRest && clip.limit === "";
-  for (let clips = 0; clips < clipsMax && goesOn(); clips++) clip = playClip(venue, session, clip.untilUs, false);
+  for (let clips = 0; clips < clipsMax && goesOn(); clips++) clip = playUnseen(venue, session, clip.untilUs);
   return clip;
 };
 

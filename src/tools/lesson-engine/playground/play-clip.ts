@@ -131,12 +131,7 @@ class ClipRecorder implements Watcher {
   }
 }
 
-/**
- * The clip that starts at `fromUs`, or at the end of the opening if that is later. A still clip has no length. Throws
- * `UsageError` if the session is not possible.
- */
-export const playClip = (venue: Venue, session: Session, fromUs: number, isStill: boolean): Clip => {
-  const arena = arenaOf(venue, session);
+const clipIn = (arena: Arena, session: Session, fromUs: number, isStill: boolean): Clip => {
   const recorder = new ClipRecorder(arena, fromUs, isStill);
   const { run, chronicle, startUs, limit } = driveRun(arena, new Replayer(session.actions), recorder);
   // The checks at the end of the run may have named events, which the views mark.
@@ -154,3 +149,14 @@ export const playClip = (venue: Venue, session: Session, fromUs: number, isStill
     limit,
   };
 };
+
+/**
+ * The clip that starts at `fromUs`, or at the end of the opening if that is later. A still clip has no length. Throws
+ * `UsageError` if the session is not possible.
+ */
+export const playClip = (venue: Venue, session: Session, fromUs: number, isStill: boolean): Clip =>
+  clipIn(arenaOf(venue, session), session, fromUs, isStill);
+
+/** A moving clip that nobody watches. It has no views, which take most of a clip's time. */
+export const playUnseen = (venue: Venue, session: Session, fromUs: number): Clip =>
+  clipIn({ ...arenaOf(venue, session), views: () => [] }, session, fromUs, false);
