@@ -99,6 +99,12 @@ export const closeSession = (
   if (s.sent.every(({ run }) => run.session !== session)) endSession(s, io, session, principal);
 };
 
+/** The sessions with commands that this leader has accepted, and not yet applied. */
+const busySessions = ({ sent, proposed, waiting }: Replica): ReadonlySet<number> => {
+  const inLog = [...proposed.values(), ...waiting.values()].flatMap((one) => (one.kind === "execute" ? one.sent : []));
+  return new Set([...sent, ...inLog].map(({ run }) => run.session));
+};
+
 /**
  * Called when a client's new session was rejected because the table is full. Evicts an idle session and tries to open
  * the new one again. Returns false if no session can be evicted.
@@ -111,7 +117,11 @@ const evictAndReopen = (
   end: End<unknown>,
 ): boolean => {
   if (waiting.kind !== "open" || end.kind !== "refused" || s.role !== "leader") return false;
-  const session = end.silent.find((silent) => !s.closing.has(silent));
+  const candidates = end.silent.filter((silent) => !s.closing.has(silent));
+  if (candidates.length === 0) return false;
+  // The state machine doesn't know yet that these sessions are active again.
+  const busy = busySessions(s);
+  const session = candidates.find((silent) => !busy.has(silent));
   if (session === undefined) return false;
   s.closing.add(session);
   endSession(s, io, session);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { logOfOne } from "../../../../test/support/log-of-one.ts";
-import { type NodeHost, NodeMachine, OutputGate, programOf, stack } from "../../../model/index.ts";
+import { encodeCompact, type NodeHost, NodeMachine, OutputGate, programOf, stack } from "../../../model/index.ts";
 import { keyValueMachine } from "../../store/kv/key-value-machine.ts";
 import type { Entry } from "../entry.ts";
 import { replicatedService } from "../replicated-service.ts";
@@ -48,6 +48,11 @@ const leader = () => {
       machine.settle();
       return said.pop();
     },
+    /** Sends a command, which waits for the next batch. */
+    queue: (session: number): void => {
+      const run = { session, doneBelow: 0, first: 1, count: 1, commands: encodeCompact([null], "commands") };
+      machine.request("receive", [0, { kind: "execute", run }]);
+    },
     /** Advances the service time. The leader counts it in steps of 100 ms. */
     pass: (seconds: number): void => {
       for (let step = 0; step < 10 * seconds; step++) machine.fire(counting!);
@@ -65,6 +70,15 @@ describe("a full session table", () => {
     const opened = { kind: "open" };
     const ended = (token: number) => ({ kind: "close", session: sessionOf(token) });
     expect(log).toMatchObject([opened, ended(1), opened, opened, ended(2), opened]);
+  });
+
+  it("a full session table keeps an idle session whose next command has arrived", () => {
+    const { open, queue, pass, log } = leader();
+    for (const token of [1, 2, 3]) open(token);
+    pass(6);
+    queue(sessionOf(1));
+    open(4);
+    expect(log.filter(({ kind }) => kind === "close")).toMatchObject([{ session: sessionOf(2) }]);
   });
 
   it("a full session table rejects a new client if all sessions are active", () => {
