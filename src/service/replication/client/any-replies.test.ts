@@ -27,6 +27,8 @@ class Run {
   readonly #draw: Draw;
   #last = 0;
   #hasExecuted = false;
+  /** The server whose rejection is being delivered. It may become the target, and gets the commands at the next tick. */
+  #rejecting: number | null = null;
 
   constructor(draw: Draw) {
     this.#draw = draw;
@@ -72,7 +74,10 @@ class Run {
   #expectAllAt(target: number, sent: readonly Request[]): void {
     const calls = sent.filter(({ to }) => to === target).flatMap(callsIn);
     for (const [call, { place }] of this.model.commands)
-      ensure(place === null || this.#holds(target, call), "a new target has all commands");
+      ensure(
+        place === null || this.#holds(target, call) || target === this.#rejecting,
+        "a new target has all commands",
+      );
     for (const [call, { parts }] of this.model.queries)
       ensure(parts !== null || calls.includes(call), "a new target gets all queries");
   }
@@ -144,10 +149,12 @@ class Run {
     const { forwarding, silentSince, heard } = this.client.s;
     const target = forwarding?.leader === from ? from : this.client.s.target;
     if (forwarding?.leader === from) this.model.onReturn(from);
+    this.#rejecting = "leader" in reply ? from : null;
     const sent = this.step(
       () => this.client.reply(from, reply),
       () => this.model.onReply(from, reply),
     );
+    this.#rejecting = null;
     const hint = from === target && "leader" in reply ? reply.leader : null;
     ensure([target, hint].includes(this.client.s.target), "only a hint of the target changes the target");
     if (reply.kind === "redirect" && hint !== null && this.client.connected.has(hint) && !silentSince.has(hint))

@@ -94,6 +94,15 @@ it("a follower that is asked to forward gets all commands again, once", () => {
   expect([sent(), busyTick(2)]).toEqual([allTo(2), []]);
 });
 
+it("a follower that rejects the copy for forwarding too gets it again at the next tick", () => {
+  const { sent, busyTick, refuse, client } = loaded();
+  client.connect(2, false);
+  refuse(1, 0, { leader: 2, forwards: true });
+  sent();
+  refuse(1, 0, { leader: 2, forwards: true });
+  expect(busyTick(1)).toEqual([[1, 0]]);
+});
+
 it("a server that answers queries and does not reject the probe gets the other commands, once", () => {
   const { client, busyTick } = probing();
   client.node.request("execute", 4, null);

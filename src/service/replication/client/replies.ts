@@ -35,9 +35,10 @@ const onCommandRefused = (
 ): void => {
   const command = s.commands.get(call)!;
   command.copiesAtLarge--;
-  // If the client has just resent the command for forwarding, this rejection is for the earlier copy. Keep the record
-  // of the new copy.
-  if (from !== s.target || !hasJustAskedToForward(s, hint.leader)) forgetCopy(command, from);
+  // If the client has just resent the command for forwarding, this rejection is for the earlier copy, if there was one.
+  // Keep the record of the new copy.
+  const isForEarlier = command.copiesAtLarge > 0 && from === s.target && hasJustAskedToForward(s, hint.leader);
+  if (!isForEarlier) forgetCopy(command, from);
   if (why === "not leader") return followHint(s, io, settings, from, hint);
   if (why === "overloaded" || why === "too many commands") {
     command.why = why;

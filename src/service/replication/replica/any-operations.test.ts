@@ -25,6 +25,8 @@ class Run {
   snapshot = 0;
   /** The commit index when the last snapshot was confirmed. The next one starts with a later entry. */
   #confirmedAt = 0;
+  /** The last term in which the log refused the epoch of a restore. Its retry follows even if that restore is over. */
+  #retryTerm = 0;
   #last = 0;
 
   constructor() {
@@ -70,7 +72,9 @@ class Run {
         ({ term, entry }) => term === added.term && entry?.kind === "epoch" && entry.restore === restore,
       );
       ensureEqual(added.entry.restore, this.isPending(this.restore) ? this.restore : null, "the restore of an epoch");
-      ensureEqual(same.length, 1, "the epochs of a term");
+      const isRetry = restore === null && added.term === this.#retryTerm;
+      if (isRetry) this.#retryTerm = 0;
+      else ensureEqual(same.length, 1, "the epochs of a term");
       const stored = { kind: "command", command: added.entry };
       ensureEqual(
         [featureOfStored(stored), floorOfStored(stored)],
@@ -95,6 +99,7 @@ class Run {
     const { log } = this;
     const isNew = this.isPending(restore) && restore.after > (this.restore?.after ?? -1);
     if (isNew) this.restore = restore;
+    if (isNew && log.leader === 0 && log.refusal !== null) this.#retryTerm = log.term;
     log.take("forward");
     this.step(act);
     const isPassedOn = isNew && (log.leader ?? 0) !== 0;
