@@ -4,7 +4,7 @@ import { appendChecked, emptyHead, type FileHead } from "../../../model/files/ch
 import type { FileStore } from "../../../model/files/file-store.ts";
 import { applyFrame, type DiskImage, stack } from "../../../model/index.ts";
 import { configurationOf } from "./configuration.ts";
-import type { RaftMessage } from "./messages.ts";
+import type { InstallSnapshotReply, RaftMessage } from "./messages.ts";
 import { raft } from "./raft.ts";
 import type { RaftState } from "./raft-state.ts";
 import { chained, checksumOf } from "./snapshot-store.ts";
@@ -65,7 +65,9 @@ const serverWith = (files: "whole" | "damaged") => {
   ]);
   const sent: { readonly to: number; readonly message: RaftMessage<string, unknown> }[] = [];
   const sessions = stubPort<never>({ send: (_, to: number, message: never) => sent.push({ to, message }) });
-  const top = stack(raft<string, unknown>({ heartbeatMs, repairs: "always" }), { sessions });
+  const top = stack(raft<string, unknown>({ heartbeatMs, repairs: "always", bytesOf: ({ length }) => length }), {
+    sessions,
+  });
   const node = new SteppedNode(top, { upon: {}, disk, files: store });
   const settle = (): void => {
     do {
@@ -118,6 +120,40 @@ describe("a follower with damaged files and a full disk", () => {
     for (let beat = 0; beat < 110; beat++) offer(server, ownBytes, 2);
     expect(server.store.names()).toEqual([]);
     expect(server.sent.at(-1)!.message).toMatchObject({ next: 1 });
+  });
+});
+
+describe("a follower with little space", () => {
+  /** Offers chunks of these sizes to a follower with room for 100 bytes. Returns how many it took. */
+  const chunksTaken = (sizes: readonly number[], { isMeasured = true } = {}): number => {
+    const { hear, sent, space } = serverWith("whole");
+    const chunks = sizes.map((size) => "x".repeat(size)).map((text) => ({ chunk: text, checksum: checksumOf(text) }));
+    const head = {
+      ...headOf(emptyHead(1)),
+      lastIncludedIndex: 9,
+      chunks: chunks.length,
+      checksum: chunks.reduce((sum, { checksum }) => chained(sum, checksum), 0),
+      ...(isMeasured && { bytes: sizes.reduce((sum, size) => sum + size) }),
+    };
+    for (const [number, checked] of chunks.entries()) {
+      hear(1, { kind: "InstallSnapshot", term: 1, head, number, checked });
+      if ((sent.at(-1)!.message as InstallSnapshotReply).next === number) return number;
+      space.reserveBytes -= checked.chunk.length;
+    }
+    return chunks.length;
+  };
+
+  it("takes a snapshot that fits, even if its first chunk is far larger than the others", () => {
+    expect(chunksTaken([70, 10, 10, 10])).toBe(4);
+  });
+
+  it("takes no part of a snapshot that doesn't fit, even if its first chunk is small", () => {
+    expect(chunksTaken([10, 10, 10, 71])).toBe(0);
+  });
+
+  it("takes the chunks that fit if the size of the snapshot is unknown", () => {
+    expect(chunksTaken([70, 10, 10, 10], { isMeasured: false })).toBe(4);
+    expect(chunksTaken([10, 10, 10, 71], { isMeasured: false })).toBe(3);
   });
 });
 

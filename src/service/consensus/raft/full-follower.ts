@@ -6,14 +6,13 @@
 
 import { type FileHead, storedLength } from "../../../model/files/checked-file.ts";
 import type { DiskSpace } from "../../../model/files/disk-space.ts";
-import type { Entry, InstallSnapshot } from "./messages.ts";
+import type { Entry, SnapshotHead } from "./messages.ts";
 import type { Settings } from "./raft-options.ts";
 import type { RaftIO, RaftState } from "./raft-state.ts";
 import { abandonReceivedFiles, giveUpDamagedFiles } from "./snapshot-files.ts";
 
 /** A generous estimate of the bytes that the log adds to each command. */
 const entryBytes = 64;
-const usualChunkBytesMax = 131_072;
 /** Half of the base reserve, in units of `floorBytes`. An unused reserve always has that much room. */
 const floorsInHalfReserve = 8;
 /**
@@ -130,24 +129,25 @@ const countRefusedPiece = (s: RaftState, io: RaftIO): void => {
   if (receivedFiles.refusals > refusedPiecesMax) abandonReceivedFiles(s, io);
 };
 
-/** Whether the rest of a snapshot fits beside the present state. Later chunks are assumed to be as large as this one. */
+/**
+ * Whether the rest of a snapshot fits beside the present state. `chunkBytes` is the size of the chunks that are still
+ * missing, or null once only files are.
+ */
 export const snapshotFits = (
   s: RaftState,
   io: RaftIO,
-  { bytesOf, rules }: Settings,
-  { head, number, checked }: InstallSnapshot<unknown>,
+  { rules }: Settings,
+  head: SnapshotHead,
+  chunkBytes: number | null,
 ): boolean => {
   const store = io.disk.files.value;
   if (s.keptBytes === undefined || store?.space === undefined || !rules.followerChecksRoom()) return true;
   const { freeBytes, reserveBytes, unwrittenBytes, floorBytes, filesRoomBytes } = store.space;
   const sizeOf = (heads: readonly FileHead[] = []): number =>
     heads.reduce((sum, { length }) => sum + storedLength(length, store.blockBytes), 0);
-  const chunksLeft = Math.max(0, head.chunks - number);
-  const ownBytes = chunksLeft > 0 ? bytesOf(checked.chunk) : 0;
-  const chunkBytes = ownBytes + (chunksLeft - 1) * Math.min(ownBytes, usualChunkBytesMax);
-  const bytes = chunkBytes + sizeOf(head.files?.heads) - (chunksLeft > 0 ? 0 : sizeOf(s.receivedFiles?.heads));
+  const bytes = sizeOf(head.files?.heads) + (chunkBytes ?? -sizeOf(s.receivedFiles?.heads));
   const logRoomBytes = freeBytes + reserveBytes - unwrittenBytes - floorBytes;
-  const missingBytes = Math.max(bytes - filesRoomBytes, chunksLeft > 0 ? chunkBytes - logRoomBytes : 0);
+  const missingBytes = Math.max(bytes - filesRoomBytes, chunkBytes === null ? 0 : chunkBytes - logRoomBytes);
   if (missingBytes <= 0) {
     delete s.receivedFiles?.refusals;
     return true;

@@ -19,6 +19,8 @@ export interface SnapshotHead {
   /** The configuration at that index. */
   readonly configuration: Configuration;
   readonly chunks: number;
+  /** The size of all chunks together, if the server that saved them measured it. */
+  readonly bytes?: number;
   /**
    * The checksum over the checksums of all chunks. The index alone doesn't identify the chunks, since two replicas may
    * split the same state differently.

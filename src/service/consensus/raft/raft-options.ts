@@ -21,7 +21,7 @@ export interface RaftOptions<Command> {
    * the default because it makes stale reads at a deposed leader so rare that random runs miss them.
    */
   readonly commitPatienceMs?: number | null;
-  /** The size of a command in bytes. Default: each command counts as 1. */
+  /** The size of a command in bytes, and after `keepSpace` also that of a chunk. Default: each counts as 1. */
   readonly bytesOf?: (command: Command) => number;
   /** Maximum number of entries per message. */
   readonly entriesPerMessageMax?: number;

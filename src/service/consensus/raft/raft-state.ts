@@ -206,6 +206,17 @@ interface Saving {
   readonly index: LogIndex;
   readonly from: number;
   count: number;
+  bytes: number;
+  checksum: number;
+}
+
+/**
+ * The number, size and running checksum of the chunks of the incoming snapshot so far. Updated with each chunk, since
+ * earlier chunks may be on disk only.
+ */
+export interface ReceivedChunks {
+  count: number;
+  bytes: number;
   checksum: number;
 }
 
@@ -279,11 +290,7 @@ export interface RaftState {
   /** Next snapshot chunk to indicate to the user. Null if there is none left. */
   handover: number | null;
   saving: Saving | null;
-  /**
-   * The number and the running checksum of the chunks of the incoming snapshot so far. Updated with each chunk, since
-   * earlier chunks may be on disk only.
-   */
-  received: { count: number; checksum: number } | null;
+  received: ReceivedChunks | null;
   /** The pieces so far of the next chunk of the incoming snapshot. */
   pieces?: {
     readonly term: Term;

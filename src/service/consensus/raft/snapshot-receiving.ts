@@ -4,11 +4,18 @@ import { snapshotFits } from "./full-follower.ts";
 import { configurationOfServer, forgetBefore, termAt } from "./log.ts";
 import type { InstallSnapshot } from "./messages.ts";
 import type { Settings } from "./raft-options.ts";
-import type { RaftIO, RaftState, StoredSnapshot } from "./raft-state.ts";
+import type { RaftIO, RaftState, ReceivedChunks, StoredSnapshot } from "./raft-state.ts";
 import { snapshotNeeded } from "./repair-status.ts";
 import { addPiece, dropUnseenFiles, receivedFilesOf } from "./snapshot-files.ts";
 import { beginHandover } from "./snapshot-handover.ts";
-import { abandonUnfinished, chained, checksumOf, forgetOldChunks, takeSnapshot } from "./snapshot-store.ts";
+import {
+  abandonUnfinished,
+  bytesOfChunk,
+  chained,
+  checksumOf,
+  forgetOldChunks,
+  takeSnapshot,
+} from "./snapshot-store.ts";
 
 const answer = (s: RaftState, io: RaftIO, leader: NodeId, m: InstallSnapshot<unknown>, next: number): void =>
   io.sessions.send(leader, {
@@ -32,12 +39,20 @@ const answerMatch = (s: RaftState, io: RaftIO, leader: NodeId, matchIndex: numbe
     round: 0,
   });
 
-const checksumSoFar = (s: RaftState, { disk: { chunks } }: RaftIO, { from }: StoredSnapshot): number => {
-  s.received ??= { count: 0, checksum: 0 };
+const chunksSoFar = (
+  s: RaftState,
+  { disk: { chunks } }: RaftIO,
+  settings: Settings,
+  { from }: StoredSnapshot,
+): ReceivedChunks => {
+  s.received ??= { count: 0, bytes: 0, checksum: 0 };
   const { received } = s;
-  while (from + received.count < chunks.end)
-    received.checksum = chained(received.checksum, chunks.at(from + received.count++).checksum);
-  return received.checksum;
+  while (from + received.count < chunks.end) {
+    const { chunk, checksum } = chunks.at(from + received.count++);
+    received.bytes += bytesOfChunk(s, settings, chunk);
+    received.checksum = chained(received.checksum, checksum);
+  }
+  return received;
 };
 
 /** Replaces the log by the snapshot, except for later entries that are consistent with it. */
@@ -87,7 +102,11 @@ const onPiece = (
   const { head, number, checked } = m;
   const received = receivedFilesOf(s, io, head.files!);
   const isNext = number === head.chunks + received.pieces && checksumOf(checked.chunk) === checked.checksum;
-  if (!isNext || !snapshotFits(s, io, settings, m) || !addPiece(io, received, head.files!, checked.chunk as Uint8Array))
+  if (
+    !isNext ||
+    !snapshotFits(s, io, settings, head, null) ||
+    !addPiece(io, received, head.files!, checked.chunk as Uint8Array)
+  )
     return answer(s, io, leader, m, head.chunks + received.pieces);
   s.receivedFiles = null;
   install(s, io, settings, { ...incoming, folder: received.folder });
@@ -120,9 +139,12 @@ export const onInstallSnapshot = (
   if (number !== received) return answer(s, io, leader, m, received);
   const checked = m.piece === undefined ? m.checked : collectPiece(s, m);
   if (checked === null || checksumOf(checked.chunk) !== checked.checksum) return answer(s, io, leader, m, received);
-  if (!snapshotFits(s, io, settings, { ...m, checked })) return answer(s, io, leader, m, received);
+  // If the head lacks the size of the snapshot, only that of this chunk is known.
+  const { bytes: receivedBytes } = chunksSoFar(s, io, settings, incoming);
+  const chunkBytes = head.bytes === undefined ? bytesOfChunk(s, settings, checked.chunk) : head.bytes - receivedBytes;
+  if (!snapshotFits(s, io, settings, head, chunkBytes)) return answer(s, io, leader, m, received);
   chunks.append(checked);
-  const checksum = checksumSoFar(s, io, incoming);
+  const { checksum } = chunksSoFar(s, io, settings, incoming);
   if (received + 1 < head.chunks) return answer(s, io, leader, m, received + 1);
   if (checksum !== head.checksum) {
     abandonUnfinished(s, io);

@@ -17,6 +17,10 @@ export const checksumOf = (chunk: unknown): number => hashPlain(0, chunk) >>> 0;
 /** The checksum of a snapshot, computed from those of its chunks in order. */
 export const chained = (checksum: number, next: number): number => hashWord(checksum, next) >>> 0;
 
+/** Chunks are measured only after `keepSpace`, since only a server that watches its disk space needs their size. */
+export const bytesOfChunk = ({ keptBytes }: RaftState, { bytesOf }: Settings, chunk: unknown): number =>
+  keptBytes === undefined ? 0 : bytesOf(chunk);
+
 /** Position after the last chunk of a complete snapshot. */
 const endOf = ({ from, head }: StoredSnapshot): number => from + head.chunks;
 
@@ -154,7 +158,7 @@ export const saveSnapshot = (
     return io.note("a newer snapshot is being saved", incoming.value.head.lastIncludedIndex);
   if (number === 0) {
     abandonUnfinished(s, io);
-    s.saving = { index, from: chunks.end, count: 0, checksum: 0 };
+    s.saving = { index, from: chunks.end, count: 0, bytes: 0, checksum: 0 };
   }
   const { saving } = s;
   if (saving === null || saving.index !== index || saving.count !== number)
@@ -162,6 +166,7 @@ export const saveSnapshot = (
   const checksum = checksumOf(chunk);
   chunks.append({ chunk, checksum });
   saving.count++;
+  saving.bytes += bytesOfChunk(s, settings, chunk);
   saving.checksum = chained(saving.checksum, checksum);
   if (!isLast) return;
   s.saving = null;
@@ -171,6 +176,7 @@ export const saveSnapshot = (
     lastIncludedTerm,
     configuration,
     chunks: number + 1,
+    ...(saving.bytes > 0 && { bytes: saving.bytes }),
     checksum: saving.checksum,
     ...(files && { files: { lastFile: files.lastFile, heads: files.heads } }),
   };

@@ -26,6 +26,7 @@ export class RestoredLog implements AsyncDisposable {
   readonly #pending: Write[] = [];
   #pendingBytes = 0;
   #chunks = 0;
+  #bytes = 0;
   #checksum = 0;
 
   private constructor(log: WriteAheadLog) {
@@ -43,10 +44,12 @@ export class RestoredLog implements AsyncDisposable {
     const value = { chunk, checksum: checksumOf(chunk) };
     const feature = featureOfStored(value);
     if (feature !== undefined) this.features.add(feature);
+    const bytes = plainBytes(chunk);
     this.#chunks++;
+    this.#bytes += bytes;
     this.#checksum = chained(this.#checksum, value.checksum);
     this.#pending.push({ kind: "append", path, name: "chunks", value });
-    this.#pendingBytes += plainBytes(chunk);
+    this.#pendingBytes += bytes;
     if (this.#pendingBytes >= batchBytes) await this.#flush();
   }
 
@@ -58,6 +61,7 @@ export class RestoredLog implements AsyncDisposable {
         lastIncludedTerm: term,
         configuration: configurationOf(founding.voters, []),
         chunks: this.#chunks,
+        bytes: this.#bytes,
         checksum: this.#checksum,
         ...(files && { files: { lastFile: files.lastFile, heads: files.heads } }),
       },
