@@ -166,6 +166,14 @@ export class SimulatedFiles implements FileStore {
     return this.#fail("damage detected");
   }
 
+  /**
+   * A log that has lost writes may refer to files that were removed since. The node's disk then stays damaged after the
+   * log is repaired, until those files are replaced.
+   */
+  reportDamage(name: string, offset: number): void {
+    this.#spoiled.getOrInsert(name, offset);
+  }
+
   crash(): void {
     const { durable } = this;
     const left = new Map<string, GrowingBytes>();
