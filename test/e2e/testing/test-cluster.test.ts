@@ -34,6 +34,13 @@ describe("a test cluster", () => {
     },
   );
 
+  it("gives each replica its own copy of a constant that init returns", async () => {
+    const empty = { count: 0 };
+    await using cluster = await testCluster(replicate({ ...counter(1).machine, init: () => empty }));
+    for (let count = 1; count <= 5; count++) expect(await cluster.client.execute(1)).toBe(count);
+    expect(empty.count).toBe(0);
+  });
+
   it.each(["stop", "pause", "cut"] as const)(
     "elects another leader after a %s, and the old leader catches up",
     async (fault) => {

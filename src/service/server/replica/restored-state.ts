@@ -7,6 +7,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { LocalFiles } from "../../../model/files/checked-file.ts";
 import type { FileStore } from "../../../model/files/file-store.ts";
+import { copyInitial } from "../../../model/plain/copy-initial.ts";
 import { BackupError } from "../../client/backup/backup-error.ts";
 import { beginCheckpoint, nextCheckpointChunk } from "../../replication/apply/checkpoints.ts";
 import { diskPollMs } from "../../replication/apply/hosted-files.ts";
@@ -17,10 +18,9 @@ import {
   nextChunk,
   takeSnapshot,
 } from "../../replication/apply/service-snapshot.ts";
-import { withCopiedInit } from "../../replication/copied-init.ts";
 import { tableOf, volumeOf } from "../../replication/files/file-table.ts";
 import { type SnapshotChunk, slicingOf } from "../../replication/index.ts";
-import { type StateSize, sizeOrNull } from "../../replication/state-machine.ts";
+import { initialStateOf, type StateSize, sizeOrNull } from "../../replication/state-machine.ts";
 import type { ServedService } from "./replica-options.ts";
 
 /** Can't collide with the folders of a running replica, whose names begin with a digit. */
@@ -73,7 +73,7 @@ export const restoreState = async (
   let state: IncomingSnapshot<unknown, unknown> | undefined;
   for await (const chunk of chunks) {
     blamingMachine(target, () => {
-      if (chunk.kind === "service") state = beginRestore(chunk, machine, withCopiedInit(machine).init());
+      if (chunk.kind === "service") state = beginRestore(chunk, machine, copyInitial(initialStateOf(machine)));
       else addChunk(state!, chunk, portable);
     });
     await awaitStore(target, hasRoom);

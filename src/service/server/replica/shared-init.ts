@@ -12,7 +12,6 @@ import { copiedInitFeature } from "../../host/transport/features.ts";
 import { withCopiedInit } from "../../replication/copied-init.ts";
 import { emptyVolume } from "../../replication/files/with-files.ts";
 import { initialStateOf } from "../../replication/state-machine.ts";
-import { stopsOnFault } from "../../replication/stops-on-fault.ts";
 import type { ReplicaServerOptions, ServedService } from "./replica-options.ts";
 
 const constantEdit = (places: readonly string[]): string =>
@@ -29,8 +28,6 @@ const impureEdit =
 
 /** The edit after which `init` has no result to copy, and no call of it affects the next. Undefined if it needs none. */
 const editOfInit = ({ machine }: ServedService): string | undefined => {
-  // The key-value store shares only empty lists, which it never changes.
-  if (stopsOnFault(machine)) return undefined;
   const hosted = (): ServedService["machine"] => machine.onVolume?.(emptyVolume()) ?? machine;
   const one = hosted();
   const state = initialStateOf(one);

@@ -57,8 +57,8 @@ const blank = (edition: number): OwnNode => ({
   edition,
 });
 
-/** A tree without keys. */
-export const emptyTree = (): TreeNode => blank(0);
+/** A tree without keys. It is part of an initial state, so it has no constant, which a replica would have to copy. */
+export const emptyTree = (): TreeNode => Object.assign(blank(0), { keys: [], packed: new Uint8Array(0) });
 
 export const widen = (own: OwnNode, { createRevision, modRevision }: Cell): void => {
   if (createRevision < own.createdMin) own.createdMin = createRevision;
