@@ -63,8 +63,8 @@ const layers = [
   // Browsers load these too, so they can't share a file with the workers.
   { name: "searches", path: /^tools\/searches\//, cutBy: ["run"] },
   { name: "workers", path: /^tools\/workers\//, cutBy: ["run", "worker"] },
-  // `quorate/testing` needs these for upgrades, and none of the textbook.
-  { name: "course/replay", path: /^course\/service-scenarios\/replication\/(log-steps|view-chunks)/, cutBy: [] },
+  // `quorate/testing` needs this for upgrades, and none of the textbook.
+  { name: "course/replay", path: /^course\/service-scenarios\/replication\/log-steps/, cutBy: [] },
   // src/programs/modules/shared-modules.ts recognizes the course by this folder.
   { name: "course/topics", path: /^course\/(textbook|service-scenarios|lab\/(topics|catalog\/replicated-log))/ },
   {

@@ -119,7 +119,7 @@ describe("an entry", () => {
       "service",
       "tools",
       "programs/system.ts",
-      ...["upgrade", "log-steps.ts", "view-chunks.ts"].map((name) => `course/service-scenarios/replication/${name}`),
+      ...["upgrade", "log-steps.ts"].map((name) => `course/service-scenarios/replication/${name}`),
     ],
     // It only describes a system. The search worker loads the code that runs one.
     "./programs": ["programs/system.ts"],

@@ -347,6 +347,21 @@ export const slicingOf = <State>({
   readonly slicing?: Slicing<State>;
 }): Slicing<State> => slicing ?? singleChunkSlicing(name);
 
+const slicesMax = 100_000;
+
+/** Copies of all chunks of a view. */
+export const chunksOfView = <State>(slicing: Slicing<State>, view: State): readonly unknown[] => {
+  const chunks: unknown[] = [];
+  let cursor: string | null = null;
+  do {
+    if (chunks.length === slicesMax) throw new Error(`a snapshot has more than ${slicesMax} slices`);
+    const { chunk, next }: Slice = synchronous("slicing.slice", slicing.slice(view, cursor));
+    chunks.push(clone(chunk));
+    cursor = next;
+  } while (cursor !== null);
+  return chunks;
+};
+
 /** A custom hash is sent to peers and operators, who compare it with `===`. */
 const checkedHash = (machine: string, hash: number): number => {
   const isComparable = ["number", "bigint", "string"].includes(typeof hash);

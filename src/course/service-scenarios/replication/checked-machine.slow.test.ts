@@ -1,5 +1,6 @@
 import { expect, it } from "vitest";
 import { assertHolds } from "../../../entries/testing.ts";
+import { withFiles } from "../../../service/replication/files/with-files.ts";
 import type { Slicing, StateMachine } from "../../../service/replication/index.ts";
 import { replicate } from "./replicate.ts";
 
@@ -76,6 +77,27 @@ it("a view that a later command changes is a violation, and a copy is none", asy
   await expect(check(viewing((state) => ({ ...state })))).rejects.toThrow(/changes\s+a\s+view/);
   await check(viewing(structuredClone));
 });
+
+it.for(["slicing", "checkpointing"] as const)(
+  "so is such a view of %s in a state machine with files",
+  async (member) => {
+    const whole: Slicing<State> = {
+      view: (state) => structuredClone(state),
+      slice: (chunk) => ({ chunk, next: null }),
+      restore: (_state, chunk) => chunk as State,
+    };
+    const onFiles = (view: (state: State) => State): Machine =>
+      withFiles(() => ({
+        ...holds(),
+        hash: () => 0,
+        slicing: whole,
+        checkpointing: whole,
+        [member]: { ...whole, view },
+      }));
+    await expect(check(onFiles((state) => ({ ...state })))).rejects.toThrow(new RegExp(`Let\\s+${member}.view`));
+    await check(onFiles(whole.view));
+  },
+);
 
 it("an apply that throws after a change violates termination, and not linearizability", async () => {
   const { passTime: _passTime, ...timeless } = holds();

@@ -1,16 +1,15 @@
-import { clone, equal } from "../../../model/index.ts";
+import { clone } from "../../../model/index.ts";
 import { thrownMessage } from "../../../service/replication/apply/call-machine.ts";
 import { deadlineOf, never } from "../../../service/replication/apply/machine-timers.ts";
 import {
   chunkFault,
   MachineStateError,
-  type Slicing,
   type StateMachine,
   synchronous,
 } from "../../../service/replication/state-machine.ts";
 import { stoppingOnFault, stopsOnFault } from "../../../service/replication/stops-on-fault.ts";
 import { wrappedMachine } from "../../../service/replication/wrapped-machine.ts";
-import { chunksOfView } from "./view-chunks.ts";
+import { applyBesideView, checkingViewsOn } from "./checked-views.ts";
 
 type Timers<State> = Pick<StateMachine<State, never, unknown>, "name" | "passTime" | "dueMs">;
 
@@ -53,36 +52,6 @@ const checkDeadlines = <State>(machine: Timers<State>, state: State, nowMs: numb
   }
 };
 
-/** Any other error would count as one of `apply`. */
-const inSnapshot = <T>(call: () => T): T => {
-  try {
-    return call();
-  } catch (error) {
-    throw new MachineStateError(`a snapshot of this state fails: ${thrownMessage(error)}`, { cause: error });
-  }
-};
-
-/** Applies a command while a view is open. In a run, few commands happen to fall between two slices of a snapshot. */
-const applyBesideView = <State, Answer>(
-  name: string,
-  slicing: Slicing<State>,
-  state: State,
-  apply: () => Answer,
-): Answer => {
-  const viewNow = (): State => inSnapshot(() => synchronous("slicing.view", slicing.view(state)));
-  const chunksOf = (view: State): readonly unknown[] => inSnapshot(() => chunksOfView(slicing, view));
-  // Each view is read once, as on a replica.
-  const before = chunksOf(viewNow());
-  for (const chunk of before) checkPlain(name, chunk, "chunk");
-  const view = viewNow();
-  const answer = apply();
-  if (equal(before, chunksOf(view))) return answer;
-  throw new MachineStateError(
-    "this command changes a view that was taken before it, so a snapshot could contain later commands. " +
-      "Let slicing.view copy all that commands change",
-  );
-};
-
 /**
  * Wraps a state machine for the simulator, where a fault that raises the alarm on a real replica is a violation. A
  * counterexample should end at the command that caused it, so the state is checked after each one. That needs a state
@@ -96,8 +65,9 @@ export const checkedMachine = <State, Command, Answer, Query, Result>(
   if (slicing !== undefined)
     return wrappedMachine(machine, {
       ...stoppingOnFault,
-      ...(onVolume && { onVolume: onVolume.bind(machine) }),
-      apply: (state, command, turn) => applyBesideView(name, slicing, state, () => machine.apply(state, command, turn)),
+      ...(onVolume && { onVolume: (volume) => checkingViewsOn(volume, onVolume.bind(machine)) }),
+      apply: (state, command, turn) =>
+        applyBesideView(name, "slicing", slicing, state, () => machine.apply(state, command, turn)),
     });
   return wrappedMachine(machine, {
     ...stoppingOnFault,

@@ -17,7 +17,7 @@ export const thrownMessage = (error: unknown): string =>
  * Rethrows a storage error, because other replicas, whose disks work, would get a different result. Also rethrows a
  * nondeterministic call that the simulator caught, which would otherwise stay hidden.
  */
-const rethrowFatal = (name: string, error: unknown): void => {
+export const rethrowFatal = (name: string, error: unknown): void => {
   if (!isError(error)) return;
   const { code } = error as { readonly code?: unknown };
   if (code === "STORAGE_FAILED" || code === "LOG_CORRUPT") throw error;

@@ -2,7 +2,7 @@ import { extended, type GrowingBytes, noBytes, sliceOfBytes } from "../../../mod
 import { decode, encode } from "../../../model/index.ts";
 import { commandWorkMax, newMeter } from "../../replication/apply/work.ts";
 import type { Volume } from "../../replication/files/volume.ts";
-import type { Slicing } from "../../replication/state-machine.ts";
+import { chunksOfView, type Slicing } from "../../replication/state-machine.ts";
 import { defaultLayout, type Layout } from "../backend/layout.ts";
 import type { AnyCommand, AnyQuery, AnyResult } from "../etcd/dialect.ts";
 import type { EtcdAnswer, EtcdCommand, EtcdQuery, EtcdResult } from "../etcd/etcd-types.ts";
@@ -53,11 +53,8 @@ class CountingVolume implements Volume {
 }
 
 /** All chunks of a view, as they would arrive over the network. */
-export const chunksOf = <State>(slicing: Slicing<State>, view: State): unknown[] => {
-  const slices = [slicing.slice(view, null)];
-  while (slices.at(-1)!.next !== null) slices.push(slicing.slice(view, slices.at(-1)!.next));
-  return slices.map(({ chunk }) => decode(encode(chunk)));
-};
+export const chunksOf = <State>(slicing: Slicing<State>, view: State): unknown[] =>
+  chunksOfView(slicing, view).map((chunk) => decode(encode(chunk)));
 
 /** A store on files, called as a replica would call it. */
 export class HostedStore {

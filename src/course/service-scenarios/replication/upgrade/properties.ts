@@ -1,7 +1,7 @@
 import { clone, describe, type EventId, equal } from "../../../../model/index.ts";
 import { isError } from "../../../../model/plain/realm.ts";
 import type { End } from "../../../../service/replication/entry.ts";
-import { hashOf, initialStateOf, slicingOf } from "../../../../service/replication/state-machine.ts";
+import { chunksOfView, hashOf, initialStateOf, slicingOf } from "../../../../service/replication/state-machine.ts";
 import { type AnyProperty, property } from "../../../../tools/checkers/index.ts";
 import {
   type Applied,
@@ -14,7 +14,6 @@ import {
   takeEntryStep,
   type UnknownMachine,
 } from "../log-steps.ts";
-import { chunksOfView } from "../view-chunks.ts";
 
 /** One version of the state machine, with a state. */
 type Copy = readonly [machine: UnknownMachine, state: unknown];
