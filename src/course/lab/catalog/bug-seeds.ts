@@ -8,7 +8,7 @@ export const bugSeeds: { readonly [id: string]: number } = {
   "reads/any-answer-confirms": 289,
   "requests/any-leader-completes-transfer": 82,
   "requests/read-waits-for-removed-voter": 125,
-  "snapshot/S3": 115,
+  "snapshot/S3": 426,
 };
 
 /** The seed at which the search for a known bug begins. A search changes its first runs, so it begins before them. */
