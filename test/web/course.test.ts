@@ -88,10 +88,10 @@ it("the search answers with a definition first, and a caption opens its step", a
   expect((await first.boundingBox())!.y).toBeLessThan(200);
   const { id, caption } = textOf(lessons.find((one) => one.id === "paxos")!).steps[2]!;
   await page.getByRole("searchbox").fill(caption.slice(0, 150).replace(/ \S*$/, ""));
-  await page.locator(`a[href="#lesson/paxos/${id}"]`).click();
+  await page.locator(`.course-search a[href="#lesson/paxos/${id}"]`).click();
   await page.locator('main[data-step="3"]').waitFor();
   await page.goBack();
-  await page.locator(`a[href="#lesson/paxos/${id}"]`).click();
+  await page.locator(`.course-search a[href="#lesson/paxos/${id}"]`).click();
   await page.locator('main[data-step="3"]').waitFor();
   await page.getByRole("link", { name: "Course", exact: true }).first().click();
   expect(await page.getByRole("searchbox").inputValue()).toBe("");
