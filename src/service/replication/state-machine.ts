@@ -298,6 +298,12 @@ export const chunkFault = (machine: string, chunk: unknown, path = "chunk"): str
   return why && notPlainText(machine, why);
 };
 
+/** @throws MachineStateError. */
+export const checkPlain = (machine: string, value: unknown, path: "state" | "chunk"): void => {
+  const fault = chunkFault(machine, value, path);
+  if (fault !== undefined) throw new MachineStateError(fault);
+};
+
 /**
  * The limit for a state that is saved as one chunk: the largest encoded value, less room for the chunk's envelope in
  * the log.
@@ -350,12 +356,12 @@ export const slicingOf = <State>({
 const slicesMax = 100_000;
 
 /** Copies of all chunks of a view. */
-export const chunksOfView = <State>(slicing: Slicing<State>, view: State): readonly unknown[] => {
+export const chunksOfView = <State>(slicing: Slicing<State>, view: State, member = "slicing"): readonly unknown[] => {
   const chunks: unknown[] = [];
   let cursor: string | null = null;
   do {
     if (chunks.length === slicesMax) throw new Error(`a snapshot has more than ${slicesMax} slices`);
-    const { chunk, next }: Slice = synchronous("slicing.slice", slicing.slice(view, cursor));
+    const { chunk, next }: Slice = synchronous(`${member}.slice`, slicing.slice(view, cursor));
     chunks.push(clone(chunk));
     cursor = next;
   } while (cursor !== null);

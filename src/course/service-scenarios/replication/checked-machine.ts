@@ -2,7 +2,7 @@ import { clone } from "../../../model/index.ts";
 import { thrownMessage } from "../../../service/replication/apply/call-machine.ts";
 import { deadlineOf, never } from "../../../service/replication/apply/machine-timers.ts";
 import {
-  chunkFault,
+  checkPlain,
   MachineStateError,
   type StateMachine,
   synchronous,
@@ -12,11 +12,6 @@ import { wrappedMachine } from "../../../service/replication/wrapped-machine.ts"
 import { applyBesideView, checkingViewsOn } from "./checked-views.ts";
 
 type Timers<State> = Pick<StateMachine<State, never, unknown>, "name" | "passTime" | "dueMs">;
-
-const checkPlain = (name: string, value: unknown, path: "state" | "chunk"): void => {
-  const fault = chunkFault(name, value, path);
-  if (fault !== undefined) throw new MachineStateError(fault);
-};
 
 /** After each command, this many deadlines are tried, and then a leap. */
 const deadlinesAheadMax = 4;

@@ -2,7 +2,7 @@ import { equal } from "../../../model/index.ts";
 import { rethrowFatal, thrownMessage } from "../../../service/replication/apply/call-machine.ts";
 import type { Volume } from "../../../service/replication/files/volume.ts";
 import {
-  chunkFault,
+  checkPlain,
   chunksOfView,
   type MachineOnVolume,
   MachineStateError,
@@ -32,13 +32,10 @@ export const applyBesideView = <State, Answer>(
   apply: () => Answer,
 ): Answer => {
   const viewNow = (): State => inSnapshot(name, () => synchronous(`${member}.view`, slicing.view(state)));
-  const chunksOf = (view: State): readonly unknown[] => inSnapshot(name, () => chunksOfView(slicing, view));
+  const chunksOf = (view: State): readonly unknown[] => inSnapshot(name, () => chunksOfView(slicing, view, member));
   // Each view is read once, as on a replica.
   const before = chunksOf(viewNow());
-  for (const chunk of before) {
-    const fault = chunkFault(name, chunk, "chunk");
-    if (fault !== undefined) throw new MachineStateError(fault);
-  }
+  for (const chunk of before) checkPlain(name, chunk, "chunk");
   const view = viewNow();
   const answer = apply();
   if (equal(before, chunksOf(view))) return answer;
@@ -72,18 +69,22 @@ export const checkingViewsOn = <State, Command, Answer, Query, Result>(
 ): MachineOnVolume<State, Command, Answer, Query, Result> => {
   const own = build(volume);
   /** A check must leave the files as they are, so it ends a view at the first slice that writes. */
-  const reading = (member: Member): Slicing<State> => ({
-    view: (state) => own[member].view(state),
-    slice(view, cursor) {
-      try {
-        return build(readOnly(volume))[member].slice(view, cursor);
-      } catch (error) {
-        if (error !== writeAttempt) throw error;
-        return { chunk: null, next: null };
-      }
-    },
-    restore: refuseWrite,
-  });
+  const reading = (member: Member): Slicing<State> => {
+    let reader: Slicing<State>;
+    return {
+      view: (state) => own[member].view(state),
+      slice(view, cursor) {
+        if (cursor === null) reader = build(readOnly(volume))[member];
+        try {
+          return reader.slice(view, cursor);
+        } catch (error) {
+          if (error !== writeAttempt) throw error;
+          return { chunk: null, next: null };
+        }
+      },
+      restore: refuseWrite,
+    };
+  };
   const besideView = (member: Member, state: State, apply: () => Answer): Answer =>
     applyBesideView(own.name, member, reading(member), state, apply);
   const apply: typeof own.apply = (state, command, turn) =>

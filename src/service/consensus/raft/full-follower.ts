@@ -145,7 +145,9 @@ export const snapshotFits = (
   const { freeBytes, reserveBytes, unwrittenBytes, floorBytes, filesRoomBytes } = store.space;
   const sizeOf = (heads: readonly FileHead[] = []): number =>
     heads.reduce((sum, { length }) => sum + storedLength(length, store.blockBytes), 0);
-  const bytes = sizeOf(head.files?.heads) + (chunkBytes ?? -sizeOf(s.receivedFiles?.heads));
+  // Files are sent after the last chunk, so none of them counts as received before that.
+  const receivedFileBytes = chunkBytes === null ? sizeOf(s.receivedFiles?.heads) : 0;
+  const bytes = sizeOf(head.files?.heads) - receivedFileBytes + (chunkBytes ?? 0);
   const logRoomBytes = freeBytes + reserveBytes - unwrittenBytes - floorBytes;
   const missingBytes = Math.max(bytes - filesRoomBytes, chunkBytes === null ? 0 : chunkBytes - logRoomBytes);
   if (missingBytes <= 0) {
