@@ -16,6 +16,7 @@ let end = 0;
 let shared: ArrayBufferLike | null = null;
 /** Whether the input is in the compact format, and its field names so far. */
 let compact = false;
+let takesNegativeZero = true;
 const shapes: Shape[] = [];
 
 const float = new DataView(new ArrayBuffer(8));
@@ -162,8 +163,8 @@ const takeFloat = (): number => {
   checkShort(8, 1);
   for (let index = 0; index < 8; index++) float.setUint8(index, takeByte());
   const value = float.getFloat64(0, true);
-  const why =
-    numberRefusal(value) ?? (Number.isSafeInteger(value) ? "a whole number written as a fraction" : undefined);
+  const isWhole = Number.isSafeInteger(value) && !(takesNegativeZero && Object.is(value, -0));
+  const why = numberRefusal(value) ?? (isWhole ? "a whole number written as a fraction" : undefined);
   if (why !== undefined) throw malformed(why);
   return value;
 };
@@ -253,11 +254,18 @@ const takeObject = (count: number, depth: number): object => {
   return object;
 };
 
+/** A Map or a Set would turn -0 into 0, which has another encoding. */
+const takeMember = (depth: number): unknown => {
+  const member = take(depth);
+  if (Object.is(member, -0)) throw malformed("-0 as a key of a Map or an item of a Set");
+  return member;
+};
+
 const takeMap = (depth: number): ReadonlyMap<unknown, unknown> => {
   const count = takeCount(2);
   const map = new Map<unknown, unknown>();
   for (let index = 0; index < count; index++) {
-    const key = take(depth);
+    const key = takeMember(depth);
     map.set(key, take(depth));
     if (map.size !== index + 1) throw malformed("a key of a Map twice");
   }
@@ -268,7 +276,7 @@ const takeSet = (depth: number): ReadonlySet<unknown> => {
   const count = takeCount(1);
   const set = new Set<unknown>();
   for (let index = 0; index < count; index++) {
-    set.add(take(depth));
+    set.add(takeMember(depth));
     if (set.size !== index + 1) throw malformed("an item of a Set twice");
   }
   return set;
@@ -360,5 +368,15 @@ export const decodeWithin = (encoded: Uint8Array, from: number, to: number, shar
     bytes = NOTHING;
     shared = null;
     shapes.length = 0;
+  }
+};
+
+/** Like `decodeWithin`, for data whose meaning was fixed while -0 was not plain data. @throws PlainDataError. */
+export const decodeWithoutNegativeZero: typeof decodeWithin = (encoded, from, to, share) => {
+  takesNegativeZero = false;
+  try {
+    return decodeWithin(encoded, from, to, share);
+  } finally {
+    takesNegativeZero = true;
   }
 };

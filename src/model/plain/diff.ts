@@ -114,7 +114,7 @@ const commonShape = (before: unknown, after: unknown): unknown => {
 };
 
 const diffParts = (found: PlainDifference[], path: string, before: unknown, after: unknown): void => {
-  if (before === after || isFull(found)) return;
+  if (Object.is(before, after) || isFull(found)) return;
   const shape = commonShape(before, after);
   if (shape === Array.prototype) {
     diffArrays(found, path, before as readonly unknown[], after as readonly unknown[]);

@@ -48,7 +48,7 @@ const sameBytes = (a: Uint8Array, b: Uint8Array): boolean => {
  * itself.
  */
 export const equal = (a: unknown, b: unknown): boolean => {
-  if (a === b) return true;
+  if (Object.is(a, b)) return true;
   if (typeof a !== "object" || typeof b !== "object" || a === null || b === null) return false;
   const shape = prototypeOf(a);
   if (shape !== prototypeOf(b)) return false;

@@ -5,7 +5,7 @@
  *
  *   undefined, null, false, true   the tag
  *   whole numbers within ±(2^53-1) SMALL + n below 64, else INTEGER n, NEGATIVE -1-n, as varints
- *   other numbers                  FLOAT, 8 bytes, little-endian
+ *   other numbers, and -0          FLOAT, 8 bytes, little-endian
  *   bigint                         BIG or BIG_NEGATIVE (-1-n), count of bytes, magnitude, high byte first
  *   string                         SHORT_TEXT + length below 64, else TEXT length; UTF-8
  *   Uint8Array                     BYTES length, bytes

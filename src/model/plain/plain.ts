@@ -4,7 +4,7 @@
  */
 
 /**
- * Finite numbers except -0, strings, booleans, null, undefined, bigints, bytes, and arrays, Maps, Sets and plain
+ * Finite numbers, strings, booleans, null, undefined, bigints, bytes, and arrays, Maps, Sets and plain
  * objects of them, at most 100 levels deep and without cycles. The insertion order is part of a value. Object keys must
  * not be integer-like or `__proto__`: use a Map for those.
  */

@@ -14,12 +14,19 @@ const builtIns: ReadonlyMap<string, object> = new Map(
   [Object, Array, Map, Set, Uint8Array, Error, RangeError, TypeError].map((type) => [sourceOf(type), type.prototype]),
 );
 
+/**
+ * Marks a prototype that only watches the calls of the built-in one that it extends, so that its instances are plain
+ * data. It is a symbol of the global registry, since a program may have several copies of this package.
+ */
+export const onlyWatches: symbol = Symbol.for("quorate.onlyWatches");
+
 const counterparts = new WeakMap<object, object>();
 
 /** This realm's version of a built-in prototype. Any other prototype is its own counterpart. */
 const counterpartOf = (prototype: object): object => {
   const known = counterparts.get(prototype);
   if (known !== undefined) return known;
+  if (Object.hasOwn(prototype, onlyWatches)) return counterpartOf(Object.getPrototypeOf(prototype));
   const type: unknown = Object.getOwnPropertyDescriptor(prototype, "constructor")?.value;
   const isOfType = typeof type === "function" && type.prototype === prototype;
   const counterpart = (isOfType ? builtIns.get(sourceOf(type)) : undefined) ?? prototype;

@@ -38,7 +38,6 @@ export const keyRefusal = (key: string): string | undefined => {
 export const numberRefusal = (value: number): string | undefined => {
   if (Number.isNaN(value)) return "NaN is not plain data, it differs from itself; use null or undefined";
   if (!Number.isFinite(value)) return `${value} is not plain data; use null, undefined or a named limit`;
-  if (Object.is(value, -0)) return "-0 is not plain data, it equals 0 and divides otherwise; add 0 to it";
   return undefined;
 };
 

@@ -12,7 +12,7 @@ const commandTexts: { readonly [K in CommandFailure]: string } = {
   "too many sessions":
     "the limit of sessions is reached (sessionsMax, 10000 by default), and all of them are in use; close some clients, or try again later",
   "too many commands": "too many commands of this session are pending (commandsMax, 1024 by default)",
-  malformed: "it is malformed",
+  malformed: "it is malformed, or has the number -0, which needs a state machine that runs in transactions",
   "too large": `it is larger than ${commandBytesMax} bytes, the limit for a command; split it`,
   cancelled: "it was cancelled by its signal",
   "machine failed":
@@ -25,6 +25,13 @@ const happenedTexts: { readonly [K in Happened]: string } = {
   maybe: "It is unknown whether it took effect, or still will.",
 };
 
+const commandText = (why: CommandFailure, happened: Happened, detail: string): string => {
+  if (why !== "machine failed") return `${commandTexts[why] ?? why}. ${happenedTexts[happened]}${detail}`;
+  if (happened === "no") return `the state machine failed: ${detail.replace(/\.$/, "")}. ${happenedTexts.no}`;
+  // The command was applied, but only the author of the state machine knows how much it did before it failed.
+  return `${commandTexts[why]}. See the log of the replicas for the error.`;
+};
+
 /** A command failed. `happened` says whether it took effect nevertheless. */
 export class CommandError extends Error {
   override readonly name: string = "CommandError";
@@ -33,10 +40,9 @@ export class CommandError extends Error {
   readonly why: CommandFailure;
   readonly happened: Happened;
 
+  /** `detail` is the error of a transaction that has failed, or else a sentence to add. */
   constructor(why: CommandFailure, happened: Happened, detail = "") {
-    // The command was applied, but only the author of the state machine knows how much it did before it failed.
-    const advice = why === "machine failed" ? "See the log of the replicas for the error." : happenedTexts[happened];
-    super(`${commandTexts[why] ?? why}. ${advice}${detail}`);
+    super(commandText(why, happened, detail));
     this.why = why;
     this.happened = happened;
   }

@@ -74,8 +74,8 @@ export const acquireResources = async (options: NodeHostOptions, storage: Storag
       onTornTail: (file, bytes) => options.onEvent?.({ kind: "torn tail cut", file, bytes }),
     });
     signal?.throwIfAborted();
-    const { damage, onDamage, hasOneCompiler = false } = repairOptionsOf(options);
-    const records = await HostRecords.open(log, hasOneCompiler ? "serve" : "application");
+    const { damage, onDamage, hasOneCompiler = false, machine } = repairOptionsOf(options);
+    const records = await HostRecords.open(log, hasOneCompiler ? "serve" : "application", machine);
     const { files } = storage;
     const fileStore =
       files.readNow &&

@@ -11,6 +11,8 @@ export type BackupStep =
       readonly machine: string;
       readonly version: number;
       readonly size: StateSize | null;
+      /** The state comes in chunks of the kind `changes`. */
+      readonly hasChanges?: true;
     }
   | { readonly kind: "chunks"; readonly chunks: readonly SnapshotChunk[]; readonly isLast: boolean }
   | {

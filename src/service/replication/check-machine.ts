@@ -20,6 +20,7 @@ export const checkMachine = (call: string, machine: unknown, isOnVolume = false)
       apply: aFunction,
       query: aFunction,
       hash: optional(aFunction),
+      migrate: optional(aFunction),
       ...(isOnVolume && neededOnVolume),
     },
     isOnVolume

@@ -4,6 +4,7 @@ import { type ClientUrls, clientUrlsFeature } from "./client-urls.ts";
 import type { CommandFailure } from "./outcome.ts";
 import type { Remembered } from "./sessions/client-sessions.ts";
 import { type Epoch, epochsFeature, type Timeline } from "./timeline.ts";
+import { type BaseSlice, type Decision, transactionsFeature } from "./transactions/decision.ts";
 
 /** The addresses of a member, in the format of its host. */
 export interface MemberAddress {
@@ -56,7 +57,14 @@ export type Entry =
   /** Only advances the service time. */
   | { readonly kind: "pass"; readonly timeMs: number }
   /** Enables a feature of the state machine that every member supports. */
-  | { readonly kind: "enable"; readonly timeMs: number; readonly feature: string };
+  | { readonly kind: "enable"; readonly timeMs: number; readonly feature: string }
+  /** From here on, replicas run no code of the state machine with this name when they apply an entry. */
+  | { readonly kind: "freeze"; readonly timeMs: number; readonly machine: string }
+  | ({ readonly kind: "base"; readonly timeMs: number } & BaseSlice)
+  | DecisionEntry;
+
+/** What a leader's transaction has done. */
+export type DecisionEntry = { readonly kind: "decision"; readonly timeMs: number } & Decision;
 
 /** The feature that adds leases and a change history to the key-value store. */
 export const coordinationFeature = "coordination";
@@ -89,6 +97,9 @@ const entryFeatures: { readonly [K in Entry["kind"]]: string | null } = {
   epoch: epochsFeature,
   urls: clientUrlsFeature,
   enable: coordinationFeature,
+  freeze: transactionsFeature,
+  base: transactionsFeature,
+  decision: transactionsFeature,
 };
 
 /** Whether this release can apply an entry. */
@@ -104,6 +115,7 @@ interface StoredValue {
     readonly timeline?: Timeline;
     readonly urls?: ClientUrls;
     readonly isCheckpoint?: true;
+    readonly transactions?: unknown;
   };
 }
 
@@ -120,6 +132,7 @@ export const featureOfStored = (value: unknown): string | undefined => {
   const { kind, command, chunk } = (value ?? {}) as StoredValue;
   if (command?.kind === "enable" && command.feature === hashCostsFeature) return hashCostsFeature;
   // Raft stores a snapshot chunk in the field `chunk`, beside its checksum.
+  if (chunk?.transactions !== undefined) return transactionsFeature;
   if (chunk?.kind === "machine" && hasHashCosts(Object(chunk.chunk))) return hashCostsFeature;
   if (chunk?.kind === "machine" && Object.hasOwn(Object(chunk.chunk), "coordination")) return coordinationFeature;
   // Only one feature is returned, so test for the newest first: every release with this feature also has the next two.
@@ -161,10 +174,11 @@ export type End<Answer> =
 export const commandsOf = <Command>(
   { count, commands: bytes }: CommandRun,
   share = false,
+  decode: typeof decodeWithin = decodeWithin,
 ): readonly Command[] | null => {
   let commands: unknown;
   try {
-    commands = decodeWithin(bytes, 0, bytes.length, share);
+    commands = decode(bytes, 0, bytes.length, share);
   } catch {
     return null;
   }

@@ -26,7 +26,10 @@ export type CommandFailure =
   | "too large"
   /** The caller cancelled the command. */
   | "cancelled"
-  /** `apply` threw, or its answer is too large or not plain data. Its changes remain, the same at every replica. */
+  /**
+   * `apply` threw, or its answer or its changes can't be stored. A transaction then has no effect. If replicas execute
+   * the commands, the changes made so far remain.
+   */
   | "machine failed";
 
 /** Why a query failed. A query never changes the state. */
@@ -41,7 +44,8 @@ export type QueryFailure =
 /** The outcome of a command. */
 export type CommandOutcome<Answer> =
   | { readonly kind: "answer"; readonly answer: Answer }
-  | { readonly kind: "failed"; readonly why: CommandFailure; readonly happened: Happened };
+  /** `error` is the message of a transaction that has failed. */
+  | { readonly kind: "failed"; readonly why: CommandFailure; readonly happened: Happened; readonly error?: string };
 
 /** The outcome of a query. The result reflects the log up to `index`. */
 export type QueryOutcome<Result> =

@@ -1,3 +1,4 @@
+import { ArgumentError } from "../../model/arguments/argument-error.ts";
 import type { KnownOptions } from "../../model/arguments/unknown-options.ts";
 import { warnOfUnknownOptions } from "../../model/arguments/unknown-options.ts";
 import {
@@ -21,13 +22,15 @@ import type { Entry } from "./entry.ts";
 import { received } from "./received.ts";
 import { type ForwardMessage, noSessions } from "./replica/forwarding.ts";
 import type { HashReport } from "./replica/hash-reports.ts";
-import type { ReplicaOptions, ReplicaRules } from "./replica/replica-options.ts";
+import type { ReplicaOptions, ReplicaRules, TransactionOptions } from "./replica/replica-options.ts";
 import type { ServiceReplica } from "./replica/replica-port.ts";
 import { serviceReplica } from "./replica/service-replica.ts";
 import type { ServiceMessage } from "./service-messages.ts";
 import { clientDoor, type ReplicaDesk } from "./sessions/client-door.ts";
 import type { SessionLimits } from "./sessions/client-sessions.ts";
 import type { StateMachine } from "./state-machine.ts";
+import { runsInTransactions } from "./transactions/decision.ts";
+import type { Supervisor } from "./transactions/transaction.ts";
 
 /** The decisions of a replicated service that a test can override to inject a known bug. */
 export interface ServiceRules extends HostRules, ReplicaRules, ServiceClientRules {
@@ -45,10 +48,15 @@ export interface ServiceOptions {
   /** Log entries between two hashes of the state. The default is 1,024. */
   readonly hashEvery?: number;
   readonly replica?: Partial<
-    Omit<ReplicaOptions, "rules" | "commandsMax" | "setting" | "policy" | "usesReserve" | "isKeepAlive" | "keepsFiles">
+    Omit<
+      ReplicaOptions,
+      "rules" | "commandsMax" | "setting" | "policy" | "usesReserve" | "isKeepAlive" | "keepsFiles" | "transactions"
+    >
   >;
   readonly client?: Partial<Omit<ServiceClientOptions, "rules" | "servers" | "join">>;
   readonly rules?: Partial<ServiceRules>;
+  /** @internal What the host of the replica provides. Transactions need a host that says what the members can do. */
+  readonly host?: { readonly isOneRelease: boolean; readonly supervisor?: Supervisor | undefined };
 }
 
 /**
@@ -84,6 +92,22 @@ export interface ReplicatedService<State, Command, Answer, Query, Result> {
   ) => Bound<Service<Command, Answer, Query, Result>>;
 }
 
+const transactionOptionsOf = <State, Command, Answer, Query, Result>(
+  machine: StateMachine<State, Command, Answer, Query, Result>,
+  { host }: ServiceOptions,
+): TransactionOptions | undefined => {
+  const { name, version, migrate } = machine;
+  if (runsInTransactions(machine))
+    return host && { name, version, migrates: migrate !== undefined, isOneRelease: host.isOneRelease };
+  if (migrate === undefined) return undefined;
+  throw new ArgumentError(
+    "migrate",
+    "absent with slicing, parts, polling, access or files, where slicing.restore converts old states",
+    "a function",
+    "replicatedService",
+  );
+};
+
 /** Builds the stacks that replicate a state machine, with client sessions that apply each command at most once. */
 export const replicatedService = <State, Command, Answer, Query, Result>(
   machine: StateMachine<State, Command, Answer, Query, Result>,
@@ -112,9 +136,10 @@ export const replicatedService = <State, Command, Answer, Query, Result>(
       memoryBytes: options.replica?.memoryBytes,
     }),
     keepsFiles: machine.onVolume !== undefined,
+    transactions: transactionOptionsOf(machine, options),
     rules,
   });
-  const host = machineHost(machine, { limits, hashEvery, rules });
+  const host = machineHost(machine, { limits, hashEvery, supervisor: options.host?.supervisor, rules });
   const replica: ReplicatedService<State, Command, Answer, Query, Result>["replica"] = (
     log,
     peers = network("service/hashes"),
@@ -164,4 +189,5 @@ const serviceOptions: KnownOptions<ServiceOptions> = {
   },
   client: { timeoutMs: true, retryMs: true, resendMs: true, spreadsQueries: true, togetherMax: true },
   rules: true,
+  host: true,
 };

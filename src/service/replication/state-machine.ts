@@ -137,21 +137,28 @@ export interface StateSize {
 /**
  * A state machine to replicate: a state, the commands that change it, and the queries that read it.
  *
- * `apply` changes the state in place. It must be deterministic: it may depend on its three arguments, but not on a
- * clock or on randomness. Otherwise the replicas diverge, which they report. If `apply` throws, the command fails and
- * the changes made so far remain, so validate a command before you change the state.
+ * `apply` changes the state in place. The state, which is an object or a collection, must be plain data, and so must
+ * commands, answers, queries and results.
  *
- * Commands, answers, queries and results must be plain data. So must the state, which is an object or a collection. If
- * an answer contains a mutable part of the state, copy that part. An answer that is not plain data (NaN, a Date) counts
- * as an error thrown by `apply`. A state that is not plain data raises the alarm (`stateFault` in the status). The
- * replicas keep serving, but take no snapshots until a command repairs the state.
+ * Each command is a transaction: the leader alone runs it, and the log carries its changes. If `apply` throws, or leaves
+ * a value that is not plain data, the command has no effect. It may run several times before one run counts.
+ *
+ * That does not hold for a state machine with `slicing`, `parts`, `polling`, `access` or files. Every replica executes
+ * its commands, also after each restart. So its code must be deterministic and keep its meaning, and the changes before
+ * an error remain.
  *
  * Source: Schneider 1990, Implementing Fault-Tolerant Services Using the State Machine Approach.
  */
 export interface StateMachine<State, Command, Answer, Query = never, Result = never> {
   readonly name: string;
-  /** Increase it when the format of snapshots changes. A replica refuses a snapshot of a newer version than its own. */
+  /** Increase it when the form of the state changes. A replica never runs its code on a state of a newer version. */
   readonly version: number;
+  /**
+   * Changes a state of the version `from` to this version's form, in place or by returning a new state. It runs once, as
+   * a transaction, when all replicas run this version. Only for state machines that run in transactions.
+   */
+  // biome-ignore lint/suspicious/noExplicitAny lint/suspicious/noConfusingVoidType: it has the form of an older version.
+  migrate?(state: any, from: number): State | void;
   /** Returns the initial state. If that includes a constant, replicas get copies, unless it has functions or classes. */
   init(): State;
   /** Applies a command to `state` and returns the answer. */
@@ -390,9 +397,9 @@ export const hashOf = <State>(
   }
 };
 
-/** The hash of a state, or the reason why it cannot be hashed. */
+/** The hash of a state, or the reason why it cannot be hashed. A large state has neither until it is first hashed. */
 export type StateHash =
-  { readonly hash: number; readonly fault: null } | { readonly hash: null; readonly fault: string };
+  { readonly hash: number; readonly fault: null } | { readonly hash: null; readonly fault: string | null };
 
 /**
  * Like `hashOf`, but returns an error's text instead of throwing, because a status request must not crash a replica.
@@ -414,7 +421,7 @@ export const hashOrFault = <State>(
 export const sizeOrNull = <State>(machine: { size?(state: State): StateSize }, state: State): StateSize | null => {
   try {
     const size = synchronous("size", machine.size?.(state) ?? null);
-    return refusalOf(size, "size") === undefined ? size : null;
+    return refusalOf(size, "size") === undefined ? clone(size) : null;
   } catch {
     // A status request must not crash a replica.
     return null;

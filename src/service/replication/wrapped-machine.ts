@@ -20,6 +20,7 @@ export const wrappedMachine = <State, Command, Answer, Query, Result>(
     ...(parts === undefined ? {} : { parts }),
     ...(polling === undefined ? {} : { polling }),
     ...(slicing === undefined ? {} : { slicing }),
+    ...(machine.migrate === undefined ? {} : { migrate: (state, from) => machine.migrate!(state, from) }),
     ...(machine.enable === undefined ? {} : { enable: (state, feature) => machine.enable!(state, feature) }),
     ...(machine.afterRestore === undefined
       ? {}

@@ -32,7 +32,8 @@ export interface SnapshotHeader {
   readonly revision?: number;
 }
 
-export const snapshotFormat = 1;
+/** The newest format. It adds chunks of the kind `changes`, so a file without those has format 1. */
+export const snapshotFormat = 2;
 export const snapshotSignature: Uint8Array = new TextEncoder().encode("quorate snapshot\n");
 export const wordBytes = 4;
 export const digestBytes = 32;
@@ -59,9 +60,9 @@ export class SnapshotWriter {
    */
   #checksum = 0;
 
-  begin(header: Omit<SnapshotHeader, "format">): readonly Uint8Array[] {
+  begin(header: Omit<SnapshotHeader, "format">, hasChanges = false): readonly Uint8Array[] {
     this.#hash.update(snapshotSignature);
-    const json = JSON.stringify({ format: snapshotFormat, ...header });
+    const json = JSON.stringify({ format: hasChanges ? snapshotFormat : 1, ...header });
     return [snapshotSignature, ...this.#record(new TextEncoder().encode(json))];
   }
 

@@ -167,18 +167,20 @@ export const importUserFile = (path: string, shown: string): Promise<UserModule>
     return module;
   });
 
-const importValues = (path: string, prepare: (real: string) => void): Promise<readonly unknown[]> =>
+type Export = readonly [name: string, value: unknown];
+
+const importValues = (path: string, prepare: (real: string) => void): Promise<readonly Export[]> =>
   loading(path, path, async (real) => {
     prepare(real);
     const namespace = await run(real);
-    return [...Object.values(namespace), ...Object.values(commonJsExports(real, namespace) ?? {})];
+    return [...Object.entries(namespace), ...Object.entries(commonJsExports(real, namespace) ?? {})];
   });
 
 /**
- * Runs the file of a replica's state machine. Returns its exports in Node's order, which decides which one is used if
- * several qualify. A replica keeps its globals, so esbuild starts only if a file needs it.
+ * Runs the file of a replica's state machine. Returns its exports. A replica keeps its globals, so esbuild starts only
+ * if a file needs it.
  */
-export const importStateMachine = (path: string): Promise<readonly unknown[]> =>
+export const importStateMachine = (path: string): Promise<readonly Export[]> =>
   importValues(path, (real) => {
     registerHooks();
     checkTsconfigs();
@@ -190,4 +192,5 @@ export const importStateMachine = (path: string): Promise<readonly unknown[]> =>
  * Runs a teacher's file without hashing it, and returns its exports. It may lie in a student's project, so an incomplete
  * tsconfig.json does not stop it.
  */
-export const importExports = (path: string): Promise<readonly unknown[]> => importValues(path, registerLoader);
+export const importExports = async (path: string): Promise<readonly unknown[]> =>
+  (await importValues(path, registerLoader)).map(([, value]) => value);

@@ -22,13 +22,27 @@ const isMachine = (value: unknown): value is AnyMachine =>
 const isService = (value: unknown): value is AnyService =>
   typeof value === "object" && value !== null && "machine" in value && isMachine(value.machine);
 
+type Export = readonly [name: string, value: unknown];
+
+/** A state machine that is exported beside its service is no second candidate. */
+const candidatesIn = (exports: readonly Export[]): readonly Export[] => {
+  const served = exports.flatMap(([, value]) => (isService(value) ? [value.machine] : []));
+  const all = exports.filter(([, value]) => isService(value) || (isMachine(value) && !served.includes(value)));
+  const byDefault = exports.find(([name, value]) => name === "default" && (isService(value) || isMachine(value)));
+  return byDefault ? [byDefault] : all.filter(([, value], at) => all.findIndex(([, other]) => other === value) === at);
+};
+
 /** The service that a user's file exports: a state machine, or the result of `replicate`. */
-const serviceIn = (exports: readonly unknown[], file: string): AnyService => {
-  for (const value of exports) {
-    if (isService(value)) return value;
-    if (isMachine(value)) return replicatedService(value);
-  }
-  throw usage(`${file} exports no state machine: an object with name, version, init, apply and query`);
+const serviceIn = (exports: readonly Export[], file: string): AnyService => {
+  const candidates = candidatesIn(exports);
+  const [[name, value] = [], second] = candidates;
+  if (name === undefined)
+    throw usage(`${file} exports no state machine: an object with name, version, init, apply and query`);
+  if (second !== undefined)
+    throw usage(
+      `${file} exports several state machines: ${candidates.map(([one]) => one).join(", ")}. Make the one to run the default export, as in \`export default ${name}\``,
+    );
+  return isService(value) ? value : replicatedService(value as AnyMachine);
 };
 
 /** @throws DirectoryRefusedError if a log that was applied under another compiler might replay to another state. */

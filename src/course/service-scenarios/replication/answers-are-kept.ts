@@ -22,14 +22,14 @@ interface Known {
 
 /** Adds an entry to the histories. Returns the number of a command that it applies for the second time, if any. */
 const record = ({ sessions }: Known, index: number, entry: Entry, end: End<unknown>): number | undefined => {
-  if (entry.kind !== "execute" || end.kind !== "executed") return undefined;
-  for (const [at, { session, first, doneBelow }] of entry.runs.entries()) {
+  if ((entry.kind !== "execute" && entry.kind !== "decision") || end.kind !== "executed") return undefined;
+  for (const [at, { ends, again }] of end.runs.entries()) {
+    const { session, first, doneBelow } = entry.runs[at]!;
     const history: SessionHistory = sessions.getOrInsertComputed(session, () => ({
       applied: new Map(),
       acknowledged: [],
     }));
     if (doneBelow > (history.acknowledged.at(-1)?.doneBelow ?? 0)) history.acknowledged.push({ index, doneBelow });
-    const { ends, again } = end.runs[at]!;
     for (const [place, { kind }] of ends.entries()) {
       if (kind === "refused" || again.includes(place)) continue;
       if (history.applied.has(first + place)) return first + place;

@@ -1,4 +1,5 @@
-import { clone } from "../../../model/index.ts";
+import { refusalOf } from "../../../model/index.ts";
+import { copyInitial } from "../../../model/plain/copy-initial.ts";
 import { thrownMessage } from "../../../service/replication/apply/call-machine.ts";
 import { deadlineOf, never } from "../../../service/replication/apply/machine-timers.ts";
 import {
@@ -8,6 +9,7 @@ import {
   synchronous,
 } from "../../../service/replication/state-machine.ts";
 import { stoppingOnFault, stopsOnFault } from "../../../service/replication/stops-on-fault.ts";
+import { runsInTransactions } from "../../../service/replication/transactions/decision.ts";
 import { wrappedMachine } from "../../../service/replication/wrapped-machine.ts";
 import { applyBesideView, checkingViewsOn } from "./checked-views.ts";
 
@@ -24,7 +26,7 @@ const leapMs = 3_600_000;
  */
 const checkDeadlines = <State>(machine: Timers<State>, state: State, nowMs: number): void => {
   if (machine.passTime === undefined) return;
-  const copy = clone(state);
+  const copy = copyInitial(state);
   let timeMs = nowMs;
   const passUntil = (untilMs: number): void => {
     timeMs = Math.max(timeMs, untilMs);
@@ -64,12 +66,14 @@ export const checkedMachine = <State, Command, Answer, Query, Result>(
       apply: (state, command, turn) =>
         applyBesideView(name, "slicing", slicing, state, () => machine.apply(state, command, turn)),
     });
+  // A transaction that leaves a bad value fails by itself.
+  const failsByItself = runsInTransactions(machine);
   return wrappedMachine(machine, {
     ...stoppingOnFault,
     apply(state, command, turn) {
       const answer = machine.apply(state, command, turn);
-      checkPlain(name, state, "state");
-      checkDeadlines(machine, state, turn.timeMs);
+      if (!failsByItself) checkPlain(name, state, "state");
+      if (passTime && refusalOf(state, "state") === undefined) checkDeadlines(machine, state, turn.timeMs);
       return answer;
     },
     ...(passTime && {

@@ -12,7 +12,10 @@ export interface Add {
   readonly number: number;
 }
 
-/** A counter. Each addition answers with the new count. */
+/**
+ * A counter. Each addition answers with the new count. It has `slicing`, so that every replica executes every command, as
+ * in the textbook.
+ */
 export const counterMachine: StateMachine<{ count: number }, Add, number, null, number> = {
   name: "counter",
   version: 1,
@@ -22,6 +25,11 @@ export const counterMachine: StateMachine<{ count: number }, Add, number, null, 
     return state.count;
   },
   query: ({ count }) => count,
+  slicing: {
+    view: ({ count }) => ({ count }),
+    slice: (view) => ({ chunk: view, next: null }),
+    restore: (_empty, chunk) => chunk as { count: number },
+  },
 };
 
 /** Draws an addition or a query. */

@@ -1,15 +1,20 @@
 import { clone } from "../../../model/index.ts";
+import { copyInitial } from "../../../model/plain/copy-initial.ts";
 import type { Principal } from "../../../service/replication/access-control.ts";
 import {
   configureMachine,
   executeCommand,
   type LogContext,
+  owedAfter,
+  payOwed,
   turnAt,
 } from "../../../service/replication/apply/machine-steps.ts";
 import { withUrls } from "../../../service/replication/client-urls.ts";
-import { commandsOf, type End, type Entry } from "../../../service/replication/entry.ts";
+import { effectsOf } from "../../../service/replication/effects.ts";
+import type { End, Entry } from "../../../service/replication/entry.ts";
 import type { StateMachine, Turn } from "../../../service/replication/state-machine.ts";
 import { withEpoch } from "../../../service/replication/timeline.ts";
+import { type Owed, runsInTransactions } from "../../../service/replication/transactions/decision.ts";
 
 /** A state machine whose types are not known. */
 export type UnknownMachine = StateMachine<unknown, unknown, unknown, unknown, unknown>;
@@ -22,6 +27,8 @@ export interface EntryStep {
   readonly kind: "entry";
   readonly entry: Entry;
   readonly context: LogContext;
+  /** Only with a decision: what earlier entries have left to it. */
+  readonly owed?: Owed | undefined;
 }
 
 /** A command that reached the state machine, which excludes duplicates and rejected commands. */
@@ -38,24 +45,27 @@ export type LogStep = EntryStep | CommandStep;
 export interface LogCursor {
   index: number;
   readonly context: LogContext;
+  /** Present from `freeze` on. From then on only decisions have steps. */
+  transactions?: { readonly owed: Owed | undefined };
 }
 
 export const startOfLog = (): LogCursor => ({ index: 0, context: { timeMs: 0, timeline: null } });
 
 const commandStepsOf = ([index, entry, end]: Applied, context: LogContext): readonly CommandStep[] => {
-  if (entry.kind !== "execute" || end.kind !== "executed") return [];
-  const steps: CommandStep[] = [];
-  let firstPlace = 0;
-  for (const [number, run] of entry.runs.entries()) {
-    const { ends, again } = end.runs[number]!;
-    for (const [at, command] of (commandsOf<unknown>(run) ?? []).entries()) {
-      if (again.includes(at) || ends[at]!.kind === "refused") continue;
-      const turn = turnAt(context, index, firstPlace + at, entry.setting);
-      steps.push({ kind: "command", command, principal: run.principal, turn });
-    }
-    firstPlace += run.count;
-  }
-  return steps;
+  if (entry.kind !== "execute" && entry.kind !== "decision") return [];
+  return effectsOf(entry, end).map(({ place, command, principal }) => {
+    const turn = turnAt(context, entry.kind === "decision" ? entry.index : index, place, entry.setting);
+    return { kind: "command", command, principal, turn };
+  });
+};
+
+const entryStepsOf = (cursor: LogCursor, entry: Entry): readonly EntryStep[] => {
+  const { context, transactions } = cursor;
+  const step: EntryStep = { kind: "entry", entry, context: { ...context } };
+  if (transactions === undefined && entry.kind !== "freeze") return [step];
+  const isDecision = entry.kind === "decision";
+  cursor.transactions = { owed: isDecision ? undefined : owedAfter(transactions?.owed, entry, context.timeline) };
+  return isDecision ? [{ ...step, owed: transactions?.owed }] : [];
 };
 
 /** Moves the cursor past an entry, and returns its steps. An entry that another replica has applied before has none. */
@@ -65,17 +75,22 @@ export const readEntry = (cursor: LogCursor, applied: Applied): readonly LogStep
   cursor.index = index;
   const { context } = cursor;
   context.timeMs = Math.max(context.timeMs, entry.timeMs);
-  const start: EntryStep = { kind: "entry", entry, context: { ...context } };
+  const start = entryStepsOf(cursor, entry);
   if (entry.kind === "epoch") context.timeline = withEpoch(context.timeline, entry);
   if (entry.kind === "urls") context.urls = withUrls(context.urls, entry.changed);
-  return [start, ...commandStepsOf(applied, context)];
+  return [...start, ...commandStepsOf(applied, context)];
 };
 
-/** Whether `takeEntryStep` may change a state of this state machine. */
-export const mayChangeState = ({ passTime }: UnknownMachine, { entry }: EntryStep): boolean =>
-  passTime !== undefined || entry.kind === "epoch" || entry.kind === "enable";
+/** With transactions, an object that a state has in two places is one object in every copy too. */
+export const copyOfState = (machine: UnknownMachine, state: unknown): unknown =>
+  runsInTransactions(machine) ? copyInitial(state) : clone(state);
 
-export const takeEntryStep = (machine: UnknownMachine, state: unknown, { entry, context }: EntryStep): void => {
+/** Whether `takeEntryStep` may change a state of this state machine. */
+export const mayChangeState = ({ passTime }: UnknownMachine, { entry, owed }: EntryStep): boolean =>
+  passTime !== undefined || owed !== undefined || entry.kind === "epoch" || entry.kind === "enable";
+
+export const takeEntryStep = (machine: UnknownMachine, state: unknown, { entry, context, owed }: EntryStep): void => {
+  if (owed !== undefined) payOwed(machine, state, owed, context.timeMs);
   machine.passTime?.(state, context.timeMs);
   configureMachine(machine, state, entry, context);
 };
@@ -86,4 +101,5 @@ export const takeCommandStep = (machine: UnknownMachine, state: unknown, step: C
 
 /** The result of a query of a simulated client, which has no principal. */
 export const resultOfQuery = (machine: UnknownMachine, state: unknown, query: unknown): unknown =>
-  machine.access?.query(state, clone(query), undefined) ?? machine.query(state, clone(query));
+  machine.access?.query(state, clone(query), undefined) ??
+  machine.query(runsInTransactions(machine) ? copyInitial(state) : state, clone(query));

@@ -1,4 +1,4 @@
-import { clone, describe, equal } from "../../../model/index.ts";
+import { describe, equal } from "../../../model/index.ts";
 import { machineFailed } from "../../../service/replication/apply/call-machine.ts";
 import { turnAt } from "../../../service/replication/apply/machine-steps.ts";
 import { initialStateOf } from "../../../service/replication/state-machine.ts";
@@ -7,6 +7,7 @@ import { spelledOut } from "../../../tools/checkers/output-difference.ts";
 import {
   type Applied,
   type CommandStep,
+  copyOfState,
   type EntryStep,
   type LogCursor,
   mayChangeState,
@@ -37,7 +38,7 @@ export const describeMachineCall = (input: MachineInput<unknown, unknown>, outpu
   return output === undefined ? call : `${call} → ${spelledOut(output)}`;
 };
 
-/** A call that throws keeps its changes, as on a replica. OUT2 reports such calls. */
+/** A call that throws keeps its changes. A transaction doesn't, but then the history lacks it. OUT2 reports both. */
 const outputOrFailure = <Output>(call: () => Output): Output => {
   try {
     return call();
@@ -89,7 +90,7 @@ const afterLog = ({ setting }: UnknownMachine, { index, context }: LogCursor): O
 export const specificationInAnyOrder = (machine: UnknownMachine, log: RunLog): LogSpecification => {
   const stepsAfter = ({ commandCount }: Progress): readonly EntryStep[] => log.between[commandCount] ?? [];
   const execute = (before: Progress, command: unknown) => {
-    const state = clone(before.state);
+    const state = copyOfState(machine, before.state);
     for (const step of stepsAfter(before)) outputOrFailure(() => takeEntryStep(machine, state, step));
     const met = log.commands[before.commandCount] ?? afterLog(machine, log.cursor);
     const output = outputOrFailure(() => takeCommandStep(machine, state, { ...met, command }));
@@ -106,7 +107,7 @@ export const specificationInAnyOrder = (machine: UnknownMachine, log: RunLog): L
     describe: describeMachineCall,
   });
   const isPossibleLater = (before: Progress, query: Input, result: unknown): boolean => {
-    const later = clone(before);
+    const later = { ...before, state: copyOfState(machine, before.state) };
     return stepsAfter(before).some((step) => {
       outputOrFailure(() => takeEntryStep(machine, later.state, step));
       return withoutWaiting.step(later, query, result) !== illegal;

@@ -174,7 +174,7 @@ export const callsAreAnswered = (
         report.premise();
         s.open.set(`${node}/${name}/${String(args[0])}`, { node, what: `${name}(${spelledOut(args[1])})`, atMs: at });
       } else if (kind === "indication" && (name === "outcome" || name === "result")) {
-        const { kind: how, why } = args[1] as { readonly kind: string; readonly why?: string };
+        const { kind: how, why, error } = args[1] as Partial<Record<"kind" | "why" | "error", string>>;
         const key = `${node}/${name === "outcome" ? "execute" : "query"}/${String(args[0])}`;
         const call = s.open.get(key);
         const activeAtMs = s.activeAtMs.get(node) ?? 0;
@@ -184,7 +184,7 @@ export const callsAreAnswered = (
         // once.
         if (why === "machine failed" && !mayFail)
           report.violated(
-            `process ${node} learns that the state machine failed on ${call?.what}: it threw, or its answer is not plain data`,
+            `process ${node} learns that the state machine failed on ${call?.what}: ${error ?? "it threw, or its answer is not plain data"}`,
             event,
           );
         else if (why === "session expired" && !mayFail && idleMs < sessionLifeMs - serviceTimeStepMs)

@@ -28,6 +28,7 @@ import {
 import type { ServiceMessage } from "../../../service/replication/service-messages.ts";
 import type { SessionLimits } from "../../../service/replication/sessions/client-sessions.ts";
 import type { StateMachine } from "../../../service/replication/state-machine.ts";
+import { runsInTransactions } from "../../../service/replication/transactions/decision.ts";
 import { type AnyProperty, at, properties } from "../../../tools/checkers/index.ts";
 import {
   type AnyScenario,
@@ -50,6 +51,7 @@ import { sameReplicatedState } from "./same-replicated-state.ts";
 import { serviceViews } from "./service.views.ts";
 import { drawVariant, usual, type Variant } from "./service-variant.ts";
 import { type CallMaker, clientsOf } from "./service-workload.ts";
+import { withSimulatedSurroundings } from "./simulated-surroundings.ts";
 
 /** The decisions of a service and of Raft that a test can override to inject a known bug. */
 export interface ReplicationRules extends ServiceRules, RaftRules {
@@ -59,6 +61,8 @@ export interface ReplicationRules extends ServiceRules, RaftRules {
   ) => StateMachine<State, Command, Answer, Query, Result>;
   /** @internal Learns the limits that a real replica would have. */
   readonly limits?: (limits: SessionLimits) => void;
+  /** @internal Set if some member can't run transactions, so that replicas execute the commands. */
+  readonly lacksTransactions?: boolean;
 }
 
 /** Describes a simulation scenario for a replicated service. */
@@ -192,7 +196,8 @@ const simulated = (
   },
 });
 
-const merged = (options: ServiceOptions, own: ServiceOptions, rules: Partial<ServiceRules>): ServiceOptions => ({
+const merged = (options: ServiceOptions, own: ServiceOptions, rules: Partial<ReplicationRules>): ServiceOptions => ({
+  ...(rules.lacksTransactions !== true && { host: { isOneRelease: true } }),
   limits: { ...options.limits, ...own.limits },
   hashEvery: own.hashEvery ?? options.hashEvery ?? 4,
   replica: { ...options.replica, ...own.replica },
@@ -253,6 +258,7 @@ const membersNotTried = (machine: UnknownMachine): readonly string[] => [
   ...(machine.afterRestore ? ["afterRestore, because no run restores a backup"] : []),
   ...(machine.access ? ["access with a principal, because simulated clients have none"] : []),
   ...(machine.enable ? ["enable, because no run brings a feature into use"] : []),
+  ...(machine.migrate ? ["migrate, which only --upgrade-from runs"] : []),
   ...(machine.size ? ["size, because no run asks for a status"] : []),
   ...(machine.polling?.following ? ["polling.following, because no client follows a query"] : []),
 ];
@@ -315,6 +321,11 @@ const setupOf = <State, Command, Answer, Query, Result>(
   };
 };
 
+const inSimulation = <State, Command, Answer, Query, Result>(
+  machine: StateMachine<State, Command, Answer, Query, Result>,
+): StateMachine<State, Command, Answer, Query, Result> =>
+  withCopiedInit(runsInTransactions(machine) ? withSimulatedSurroundings(machine) : machine);
+
 /** The weakest model in which a service on Raft works. */
 export const weakest: SystemModel = { network: "fair-loss", nodes: "crash-recovery", timing: "eventually-synchronous" };
 
@@ -346,7 +357,7 @@ export const replicate = <State, Command, Answer, Query = never, Result = never>
           f: integer("replicas that may stay down", Math.floor(((about.replicas ?? 3) - 1) / 2), 0, 4),
         },
         setup: ({ replicas, clients, calls, f }, _model, rules: Partial<ReplicationRules>, settings) =>
-          setupOf(withCopiedInit(machine), options, about, {
+          setupOf(inSimulation(machine), options, about, {
             replicas,
             clients,
             calls,

@@ -20,7 +20,7 @@ const path = "replica.machine";
 
 /** The replicated state in a form that can be compared. The state machine's own state is reduced to its hash. */
 const comparableOf = <State>(
-  { sessions, addresses, timeMs, timeline }: ServiceData<State, unknown>,
+  { sessions, addresses, timeMs, timeline, transactions }: ServiceData<State, unknown>,
   dataHash: unknown,
 ) => ({
   // As a list, since the order of the sessions decides which expire first.
@@ -28,8 +28,15 @@ const comparableOf = <State>(
   addresses: [...addresses].sort(([a], [b]) => a - b),
   timeMs,
   timeline,
+  ...(transactions && { transactions }),
   dataHash,
 });
+
+/** With transactions, no code of the user may run on the replicated state, and replicas ignore a custom `hash`. */
+const hasher = <State>(
+  machine: Pick<StateMachine<State, never, unknown>, "name" | "hash">,
+  { transactions }: ServiceData<State, unknown>,
+) => (transactions === undefined ? machine : { name: machine.name });
 
 interface Seen {
   readonly state: ReturnType<typeof comparableOf>;
@@ -102,7 +109,7 @@ export const sameReplicatedState = <State, Command, Answer, Query, Result>(
       if (!isLast) return;
       const snapshot = s.snapshots.get(node)!;
       s.snapshots.delete(node);
-      const { hash, fault } = hashOrFault(machine, snapshot.data);
+      const { hash, fault } = hashOrFault(hasher(machine, snapshot), snapshot.data);
       if (fault !== null) return report.violated(fault, event);
       const state = comparableOf(snapshot, hash);
       compare(s, index, { state, node, where: `the snapshot of process ${node}`, event }, report);
@@ -112,7 +119,9 @@ export const sameReplicatedState = <State, Command, Answer, Query, Result>(
         const state = look.state(node, path) as HostState<State, unknown, unknown> | undefined;
         if (state === undefined || state.applying !== undefined || state.index === 0 || state.index === s.at.get(node))
           continue;
-        const { hash, fault } = hashOrFault(machine, state.data);
+        // The base will replace a frozen state, so that may differ.
+        if (state.transactions?.version === null) continue;
+        const { hash, fault } = hashOrFault(hasher(machine, state), state.data);
         // The replica itself reports a state that is not plain data.
         if (fault !== null && machine.hash === undefined) continue;
         if (fault !== null) return report.violated(fault, look.event);

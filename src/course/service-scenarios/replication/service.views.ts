@@ -17,9 +17,12 @@ export const dataOf = <State>({ state }: Snapshot, node: NodeId): ServiceData<St
 
 const entryText = (entry: Entry, labels: Labels): string => {
   if (entry.kind === "pass") return `time ${entry.timeMs}`;
-  if (entry.kind !== "execute")
+  if (entry.kind !== "execute" && (entry.kind !== "decision" || entry.runs.length === 0))
     return entry.kind === "open" || entry.kind === "close" ? `${entry.kind} session` : entry.kind;
-  const commands = entry.runs.flatMap((run) => commandsOf(run) ?? []);
+  const commands =
+    entry.kind === "execute"
+      ? entry.runs.flatMap((run) => commandsOf(run) ?? [])
+      : entry.runs.flatMap((run) => run.commands ?? []);
   return commands.map((command) => messageText(command, valueWidth, { labels })).join(" + ");
 };
 

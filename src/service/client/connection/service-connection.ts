@@ -3,10 +3,8 @@ import { type Bound, type NodeId, stack } from "../../../model/index.ts";
 import { onAbort } from "../../host/abort-actions.ts";
 import type { Address } from "../../host/index.ts";
 import {
-  type CommandFailure,
   type CommandOutcome,
   type Consistency,
-  type Happened,
   type MemberAddress,
   type QueryOutcome,
   type Service,
@@ -36,6 +34,7 @@ import { CallTable } from "./call-table.ts";
 import { checkedCalls, type Follower } from "./checked-calls.ts";
 import { ClientHost, sessionsOfClient } from "./client-host.ts";
 import { ConnectedCluster } from "./connected-cluster.ts";
+import { followedResults, type Subscribe } from "./followed-results.ts";
 import { withLogin } from "./login-connector.ts";
 import { type Connector, connectorIn } from "./replica-link.ts";
 import { ResultStreams } from "./result-streams.ts";
@@ -82,6 +81,8 @@ interface Pending<T> {
   readonly resolve: (value: T) => void;
   readonly reject: (error: Error) => void;
 }
+
+const noProgress = (): void => undefined;
 
 /** Interval between checks for pending calls while the client closes. */
 const drainStepMs = 5;
@@ -225,6 +226,26 @@ export class ServiceConnection<Command, Answer, Query, Result> implements AsyncD
     });
   }
 
+  /**
+   * Yields the result of a query, and then each new result, until the signal is aborted or the client closes. It may skip
+   * results, but never goes back. It carries on if a replica or the leader fails, and waits while there is no leader.
+   *
+   * @throws QueryError if the query fails; PlainDataError if it is not plain data, ArgumentError.
+   */
+  follow(query: Query, options?: CallOptions): AsyncIterableIterator<Result> {
+    const copy = plainCopy(query, "query");
+    const signals = [this.#stopped.signal, signalOf("follow", options) ?? []].flat();
+    const subscribe: Subscribe<Result> = (signal, onResult) =>
+      this.#host.requests.follow === undefined
+        ? this.#query(copy, "linearizable", signal)
+        : this.#follow(copy, signal, {
+            call: 0,
+            onResult: (_call, result) => onResult(result),
+            onProgress: noProgress,
+          });
+    return followedResults(subscribe, AbortSignal.any(signals));
+  }
+
   /** The address of each replica, from the cluster file and from what replicas reported since. */
   get endpoints(): ReadonlyMap<NodeId, Address> {
     return this.#cluster.connections.addresses;
@@ -362,7 +383,7 @@ export class ServiceConnection<Command, Answer, Query, Result> implements AsyncD
   #onOutcome(id: number, outcome: CommandOutcome<Answer>): void {
     const pending = this.#commands.take(id);
     if (outcome.kind === "answer") pending?.resolve(outcome.answer);
-    else pending?.reject(this.#commandError(outcome.why, outcome.happened));
+    else pending?.reject(this.#commandError(outcome));
   }
 
   #onResult(id: number, outcome: QueryOutcome<Result>, moreFrom: NodeId | undefined): void {
@@ -378,9 +399,9 @@ export class ServiceConnection<Command, Answer, Query, Result> implements AsyncD
     else pending?.resolve(outcome.result);
   }
 
-  #commandError(why: CommandFailure, happened: Happened): Error {
+  #commandError({ why, happened, error }: CommandOutcome<Answer> & { readonly kind: "failed" }): Error {
     if (this.#isEnding) return new ClientClosedError(happened);
-    return new CommandError(why, happened, this.#unreachable(why));
+    return new CommandError(why, happened, error ?? this.#unreachable(why));
   }
 
   #resolveJoined(parts: readonly Result[], pending: Pending<Result> | undefined): void {

@@ -212,7 +212,7 @@ const comparison =
   (keys, relation, value) => {
     check(["=", "!=", "<", ">"].includes(relation), "relation", '"=", "!=", "<" or ">"', relation);
     if (target !== "value") checkWholeNumber(value, "value");
-    // `Math.abs` turns −0, which is not plain data, into 0.
+    // `Math.abs` turns −0, which the store refuses, into 0.
     const wanted =
       target === "value"
         ? { target, value: toBytes(value as BytesLike, "value") }

@@ -15,7 +15,8 @@ export type Boot = readonly [incarnation: Incarnation, token: string];
  */
 export type Starter = "serve" | "restore" | "application";
 
-export type StarterRecord = readonly [boots: number, starter: Starter];
+/** `machine` is the name of the state machine that first started the directory, if that start has recorded it. */
+export type StarterRecord = readonly [boots: number, starter: Starter, machine?: string | undefined];
 
 /** The part of the log that host records use. */
 interface RecordLog {
@@ -73,7 +74,7 @@ export class HostRecords {
    *
    * @throws DirectoryRefusedError if the directory must not be used any more.
    */
-  static async open(log: RecordLog, starter: Starter): Promise<HostRecords> {
+  static async open(log: RecordLog, starter: Starter, machine?: string): Promise<HostRecords> {
     const own = log.image.get(hostPath);
     const records = own?.records ?? new Map<string, unknown>();
     const retired = records.get("retired");
@@ -87,11 +88,13 @@ export class HostRecords {
       [incarnation, randomBytes(tokenBytes).toString("hex")],
     ];
     const made = new HostRecords(log, records, boots, isUsed);
+    // A later start may be a mistake, and must not claim the directory.
+    const owner = incarnation === 0 ? machine : (records.get(starterRecord) as StarterRecord | undefined)?.[2];
     // One frame holds the count and the starter, so that no crash separates them.
     await made.#set({
       [bootsRecord]: incarnation + 1,
       "boot tokens": boots,
-      [starterRecord]: [incarnation + 1, starter] satisfies StarterRecord,
+      [starterRecord]: [incarnation + 1, starter, owner] satisfies StarterRecord,
     });
     return made;
   }

@@ -17,10 +17,17 @@ const hostRecordsIn = async (files: Files, directory: string): Promise<ReadonlyM
   return records;
 };
 
+/** If neither the superblock nor the log can be read, no command is replayed, and the start reports the damage. */
+const readableRecordsIn = (files: Files, directory: string): Promise<ReadonlyMap<string, unknown>> =>
+  hostRecordsIn(files, directory).catch(() => new Map<string, unknown>());
+
+/** The name of the state machine that a directory belongs to, if it has recorded that. */
+export const machineOfDirectory = async (files: Files, directory: string): Promise<string | undefined> =>
+  ((await readableRecordsIn(files, directory)).get(starterRecord) as StarterRecord | undefined)?.[2];
+
 /** It changes nothing, so it needs no lock. */
 export const lastStarterOf = async (files: Files, directory: string): Promise<LastStarter> => {
-  // If neither the superblock nor the log can be read, no command is replayed, and the start reports the damage.
-  const records = await hostRecordsIn(files, directory).catch(() => new Map<string, unknown>());
+  const records = await readableRecordsIn(files, directory);
   if (!records.has(bootsRecord)) return "none";
   const [boots, starter] = (records.get(starterRecord) as StarterRecord | undefined) ?? [];
   return boots === records.get(bootsRecord) ? starter! : "unrecorded";

@@ -8,6 +8,8 @@ export interface RepairOptions {
   readonly isAlone?: boolean;
   /** The state machine is compiled as in the simulator, and the log is known to replay with it as before. */
   readonly hasOneCompiler?: boolean;
+  /** The name of the state machine, which a new directory records. */
+  readonly machine?: string;
   /** The file damage that ended the previous incarnation. */
   readonly damage?: FileDamage | undefined;
   /** Receives the file damage that ends this incarnation. */

@@ -38,7 +38,7 @@ const requiredFeatures: readonly string[] = [
  * The features that `oldestRelease` lacks. A message, log entry or snapshot format that needs one is used only with
  * replicas that announce it.
  */
-const negotiatedFeatures: readonly string[] = [oneCompilerFeature, copiedInitFeature];
+const negotiatedFeatures: readonly string[] = [oneCompilerFeature, copiedInitFeature, "transactions"];
 
 /** The names of all features of this release. */
 export const featureNames: readonly string[] = [...requiredFeatures, ...negotiatedFeatures];

@@ -3,10 +3,13 @@ import { pinOf } from "../files/file-table.ts";
 import { plainBytes } from "../plain-bytes.ts";
 import { received } from "../received.ts";
 import { type Part, synchronous } from "../state-machine.ts";
+import { understands } from "../transactions/decision.ts";
+import { Transaction } from "../transactions/transaction.ts";
 import { attempt, callMachine, machineFailed } from "./call-machine.ts";
 import { dropHeld, hold, noHeldQueries, wake, wakeConcerned } from "./held-queries.ts";
-import type { Answered, Answering, Host, HostIO, Settings } from "./host-options.ts";
+import { type Answered, type Answering, type Host, type HostIO, isDecided, type Settings } from "./host-options.ts";
 import { pinnedTable, settingsOn } from "./hosted-files.ts";
+import { answerLive } from "./live-queries.ts";
 import { isAnswerTooLarge, isExhausted, type Meter, newMeter } from "./work.ts";
 
 /** The fixed cost of a query, outside the state machine. */
@@ -18,17 +21,18 @@ const unknownWork = 65_536;
  * Computes an answer or its next part. The first part pins a view of the state, which the later parts read. So rights
  * are checked only for the first part, and hold for all parts.
  */
-const answer = (
+const answerFromView = (
   s: Host,
   io: HostIO,
   settings: Settings,
   id: number,
-  { index, view, query, cursor, pin }: Answering<unknown, unknown>,
+  { index, view, query, cursor, pin, isWhole }: Answering<unknown, unknown>,
   meter: Meter,
   principal: Principal | undefined,
 ): Answered<unknown> => {
   const { machine, slicing } = settings;
-  const { parts, access } = machine;
+  const { access } = machine;
+  const parts = isWhole === true ? undefined : machine.parts;
   const end = callMachine<Part<unknown>>(machine, io, () => {
     const guarded = cursor === null ? (access?.query(view, query, principal) ?? null) : null;
     if (guarded !== null) return { result: guarded, next: null, work: plainBytes(guarded) };
@@ -51,6 +55,33 @@ const answer = (
   }
   return { kind: "answer", result, isLast: next === null };
 };
+
+/** Each query is a transaction of its own, so that it can't even change what the next query of its batch sees. */
+const answer: typeof answerFromView = (s, io, settings, id, answering, meter, principal) => {
+  // A long answer needs `parts`, and so never meets a transaction.
+  if (!isDecided(s)) return answerFromView(s, io, settings, id, answering, meter, principal);
+  if (!understands(settings.code, s.transactions!.version!)) return { kind: "other version" };
+  return Transaction.run(s.data, settings.supervisor, (transaction) => {
+    const one = answerFromView(s, io, settings, id, { ...answering, view: transaction.lend() }, meter, principal);
+    meter.spent += transaction.work;
+    return one;
+  });
+};
+
+/** A followed query is answered in one piece. */
+const answerLiveQuery = (
+  s: Host,
+  io: HostIO,
+  settings: Settings,
+  id: number,
+  query: unknown,
+  meter: Meter,
+  principal: Principal | undefined,
+): Answered<unknown> =>
+  answerLive(s, id, query, (copy) => {
+    const answering = { index: s.index, view: s.data, query: copy, cursor: null, isWhole: true } as const;
+    return answer(s, io, settings, id, answering, meter, principal);
+  });
 
 /** Answers a followed query, and keeps the query for its next result unless this result is the last. */
 const answerFollowed = (
@@ -91,6 +122,10 @@ export const answerQueries = (
   for (const query of received(queries)) {
     if (isExhausted(meter)) break;
     const id = first + answers.length;
+    if (follows && polling === undefined) {
+      answers.push(answerLiveQuery(s, io, settings, id, query, meter, principal));
+      continue;
+    }
     const one =
       follows && polling?.following !== undefined
         ? answerFollowed(s, io, settings, id, polling.following.first(query), meter, principal)
@@ -138,6 +173,11 @@ export const wakeQueries = (s: Host, io: HostIO, { machine }: Settings, position
 export const answerFurther = (s: Host, io: HostIO, settings: Settings, id: number, principal?: Principal): void => {
   const { held, followed, index, data: view } = s;
   const meter = newMeter();
+  const live = s.live?.get(id);
+  if (live !== undefined) {
+    const next = answerLiveQuery(s, io, settings, id, live.query, meter, principal);
+    return io.up.further(id, index, next, meter.spent);
+  }
   if (followed?.woken.has(id) === true) {
     const query = followed.woken.get(id);
     followed.woken.delete(id);

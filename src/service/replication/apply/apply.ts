@@ -1,127 +1,65 @@
 import { assert } from "../../../model/index.ts";
+import { decodeWithoutNegativeZero } from "../../../model/plain/decode.ts";
 import type { Principal } from "../access-control.ts";
 import { withUrls } from "../client-urls.ts";
-import {
-  type CommandEnd,
-  type CommandRun,
-  commandsOf,
-  type End,
-  type Entry,
-  isKnownEntry,
-  type MemberAddress,
-  type RunEnd,
-} from "../entry.ts";
-import type { CommandFailure } from "../outcome.ts";
-import { plainBytes } from "../plain-bytes.ts";
+import { commandsOf, type End, type Entry, isKnownEntry, type MemberAddress, type RunEnd } from "../entry.ts";
 import { isHashedAt } from "../replica/hash-reports.ts";
-import {
-  admit,
-  type ClientSession,
-  enterSession,
-  expireSessions,
-  openSession,
-  silentSessions,
-} from "../sessions/client-sessions.ts";
-import { charge, defer } from "../sessions/throttle.ts";
+import { expireSessions, openSession, type Remembered, silentSessions } from "../sessions/client-sessions.ts";
 import type { Turn } from "../state-machine.ts";
 import { type Epoch, idOffsetMin, isPending, withEpoch } from "../timeline.ts";
 import { heldPosition, wakeQueries } from "./answers.ts";
+import { applyBase, applyDecision, applyFreeze, postpone, thaw } from "./apply-decided.ts";
 import { callMachine, machineFailed } from "./call-machine.ts";
-import type { Applying, Host, HostIO, Settings } from "./host-options.ts";
-import { configureMachine, executeCommand, turnAt } from "./machine-steps.ts";
+import { allRefused, applyRuns, type Execution, noProgress } from "./command-runs.ts";
+import { type Applying, type Host, type HostIO, isDecided, type Settings } from "./host-options.ts";
+import { wakeLiveQueries } from "./live-queries.ts";
+import { configureMachine, executeCommand } from "./machine-steps.ts";
 import { passTime, reportDeadline } from "./machine-timers.ts";
+import { holdsNegativeZero } from "./negative-zero.ts";
 import { isForeign, recordOwner } from "./session-owners.ts";
 import { reportHash } from "./state-report.ts";
-import { isAnswerTooLarge, type Meter, newMeter } from "./work.ts";
+import { type Meter, newMeter } from "./work.ts";
 
 type Execute = Entry & { readonly kind: "execute" };
-
-const isKeepAlive = (machine: Settings["machine"], io: HostIO, command: unknown): boolean => {
-  const end = callMachine(machine, io, () => machine.isKeepAlive?.(command) === true);
-  return end.kind === "answer" && end.answer;
-};
-
-/**
- * Applies one command, unless its session is throttled. `session` is null only if a test has injected a bug through the
- * rule `appliesUnknown`.
- */
-const applyCommand = (
-  s: Host,
-  io: HostIO,
-  { machine, limits, rules }: Settings,
-  session: ClientSession<unknown> | null,
-  sequence: number,
-  command: unknown,
-  at: Turn,
-  principal: Principal | undefined,
-): CommandEnd<unknown> => {
-  const isMetered = session !== null && at.meter !== undefined;
-  if (isMetered && defer(session, sequence, isKeepAlive(machine, io, command), limits))
-    return { kind: "refused", why: "overloaded" };
-  const applied = callMachine(machine, io, () => executeCommand(machine, s.data, command, principal, at));
-  const work = at.meter?.spent || plainBytes(applied);
-  if (isMetered) charge(session, work);
-  // An oversized answer could be sent neither to the client nor, as part of a snapshot, to another replica.
-  const end = isAnswerTooLarge(applied, work) ? machineFailed : applied;
-  if (session !== null && rules.remembers()) session.ends.set(sequence, end);
-  return end;
-};
-
-const allRefused = ({ count }: CommandRun, why: CommandFailure): RunEnd<unknown> => ({
-  ends: new Array<CommandEnd<unknown>>(count).fill({ kind: "refused", why }),
-  again: [],
-});
 
 /** Lets the state machine continue its unfinished work. Returns true if the work doesn't finish within this step. */
 const pauses = (s: Host, { machine }: Settings, step: Meter): boolean => machine.proceed?.(s.data, step) === true;
 
-/** Applies the rest of a run of consecutive commands from one session. Returns null if it pauses. */
-const applyRun = (
+const executeDirectly = (
   s: Host,
   io: HostIO,
-  settings: Settings,
-  applying: Applying,
-  run: CommandRun,
-  step: Meter,
-): RunEnd<unknown> | null => {
-  const { machine, limits, rules } = settings;
-  const { index, entry, nowMs, place } = applying;
-  if (applying.run === null && isForeign(s, settings, run.session, run.principal))
-    return allRefused(run, "session expired");
-  const session = applying.run === null ? enterSession(s.sessions, run, nowMs) : (s.sessions.get(run.session) ?? null);
-  if (session === null && !rules.appliesUnknown()) return allRefused(run, "session expired");
-  const commands = commandsOf<unknown>(run, machine.keepsNoBytes === true);
-  if (commands === null) return allRefused(run, "malformed");
-  applying.run ??= { ends: [], again: [] };
-  const { ends, again } = applying.run;
-  for (let at = ends.length; at < commands.length; at++) {
-    const sequence = run.first + at;
-    const admission = session === null ? null : admit(session, sequence, limits);
-    if (admission?.kind === "again") {
-      again.push(at);
-      ends.push(admission.end);
-    } else if (admission?.kind === "refused") ends.push(admission);
-    else {
-      const command = rules.resolve(commands[at], () => io.clock("monotonic"));
-      const turn = turnAt(s, index, place + at, (entry as Execute).setting);
-      ends.push(applyCommand(s, io, settings, session, sequence, command, turn, run.principal));
-      if (pauses(s, settings, step)) return null;
-    }
-  }
-  return applying.run;
+  { machine }: Settings,
+  command: unknown,
+  principal: Principal | undefined,
+  turn: Turn,
+): Remembered<unknown> => {
+  const end = callMachine(machine, io, () => executeCommand(machine, s.data, command, principal, turn));
+  const isRefused = end.kind === "answer" && machine.answersArePlain !== true && holdsNegativeZero(end.answer);
+  return isRefused ? machineFailed : end;
 };
 
-const applyRuns = (s: Host, io: HostIO, settings: Settings, applying: Applying, step: Meter): End<unknown> | null => {
-  const { runs } = applying.entry as Execute;
-  while (applying.runs.length < runs.length) {
-    const run = runs[applying.runs.length]!;
-    const end = applyRun(s, io, settings, applying, run, step);
-    if (end === null) return null;
-    applying.runs.push(end);
-    applying.run = null;
-    applying.place += run.count;
-  }
-  return { kind: "executed", runs: applying.runs };
+/** Applies the rest of the commands of an entry. Returns null if it pauses. */
+const execute = (s: Host, io: HostIO, settings: Settings, applying: Applying, step: Meter): End<unknown> | null => {
+  const { index, nowMs } = applying;
+  const { runs, setting } = applying.entry as Execute;
+  // A leader logs no such entry once it knows of the base.
+  if (isDecided(s)) return { kind: "executed", runs: runs.map((run) => allRefused(run, "overloaded")) };
+  const { data, sessions, timeMs, timeline, urls } = s;
+  const execution: Execution = {
+    data,
+    sessions,
+    timeMs,
+    timeline,
+    urls,
+    index,
+    runs,
+    setting,
+    nowMs,
+    commandsOf: (run) => commandsOf(run, settings.machine.keepsNoBytes === true, decodeWithoutNegativeZero),
+    execute: (command, principal, turn) => executeDirectly(s, io, settings, command, principal, turn),
+    pauses: () => pauses(s, settings, step),
+  };
+  return applyRuns(execution, io, settings, applying) ? { kind: "executed", runs: applying.runs } : null;
 };
 
 const setAddress = (addresses: Map<number, MemberAddress>, member: number, address: MemberAddress | null): void => {
@@ -153,11 +91,14 @@ const applyEpoch = (s: Host, epoch: Epoch): void => {
   s.timeline = withEpoch(s.timeline, epoch);
 };
 
-const endOf = (s: Host, settings: Settings, applying: Applying): End<unknown> => {
-  const { index, entry } = applying;
+const endOf = (s: Host, io: HostIO, settings: Settings, applying: Applying): End<unknown> => {
+  const { index, entry, nowMs } = applying;
+  if (entry.kind === "decision") return applyDecision(s, io, settings, entry, nowMs);
   if (entry.kind === "open") return applyOpen(s, settings, applying, entry.principal);
   assert(isKnownEntry(entry), `entry ${index} is of a newer release: start this replica with the newest release`);
-  configureMachine(settings.machine, s.data, entry, s);
+  if (s.transactions === undefined) configureMachine(settings.machine, s.data, entry, s);
+  else postpone(s, entry);
+  if (entry.kind === "base") applyBase(s, io, entry);
   if (entry.kind === "epoch") applyEpoch(s, entry);
   if (entry.kind === "close") applyClose(s, settings, entry);
   if (entry.kind === "address") setAddress(s.addresses, entry.member, entry.address);
@@ -175,6 +116,20 @@ const markRuns = (io: HostIO, runs: readonly RunEnd<unknown>[]): void => {
   }
 };
 
+const mayChangeState = ({ transactions }: Host, entry: Entry): boolean =>
+  transactions === undefined || (entry.kind === "decision" ? entry.changes.length > 0 : entry.kind === "base");
+
+/** After these entries, the slices of an unfinished base are of no use. */
+const endsBase: readonly Entry["kind"][] = ["execute", "pass", "epoch", "enable", "decision"];
+
+/** Settles whether this entry, and the following ones, run the state machine's code. */
+const chooseMode = (s: Host, io: HostIO, settings: Settings, entry: Entry): void => {
+  if (entry.kind === "freeze") return applyFreeze(s, io, settings, entry.machine);
+  if (s.transactions === undefined) return;
+  if (endsBase.includes(entry.kind)) delete s.base;
+  if (!isDecided(s) && (entry.kind === "execute" || entry.kind === "pass")) thaw(s, io, settings);
+};
+
 /**
  * After this much work in the state machine's `proceed`, the entry pauses and the replica yields to messages and
  * timers.
@@ -186,12 +141,14 @@ const advance = (s: Host, io: HostIO, settings: Settings, applying: Applying): b
   const { index, entry, position } = applying;
   const step = newMeter(stepWorkMax);
   if (pauses(s, settings, step)) return false;
-  applying.end ??= entry.kind === "execute" ? applyRuns(s, io, settings, applying, step) : endOf(s, settings, applying);
+  applying.end ??=
+    entry.kind === "execute" ? execute(s, io, settings, applying, step) : endOf(s, io, settings, applying);
   const { end } = applying;
   if (end === null || pauses(s, settings, step)) return false;
   if (end.kind === "executed") markRuns(io, end.runs);
   io.up.applied(index, entry, end);
   wakeQueries(s, io, settings, position);
+  if (s.live !== undefined && mayChangeState(s, entry)) wakeLiveQueries(s, io);
   if (entry.kind === "address") io.up.addresses(new Map(s.addresses));
   reportDeadline(s, io, settings);
   if (isHashedAt(index, settings.hashEvery)) reportHash(s, io, settings);
@@ -213,7 +170,8 @@ export const apply = (s: Host, io: HostIO, settings: Settings, index: number, en
   const nowMs = rules.sessionTime(s.timeMs, () => io.clock("monotonic"));
   if (expireSessions(s.sessions, nowMs, limits) > 0) io.mark("a session expires");
   const position = heldPosition(s, settings);
-  passTime(s, settings);
-  const applying: Applying = { index, entry, nowMs, position, runs: [], run: null, place: 0, end: null };
+  chooseMode(s, io, settings, entry);
+  if (s.transactions === undefined) passTime(s, settings);
+  const applying: Applying = { index, entry, nowMs, position, ...noProgress(), end: null };
   if (!advance(s, io, settings, applying)) s.applying = applying;
 };

@@ -5,12 +5,12 @@
 import type { Principal } from "../access-control.ts";
 import { pinOf } from "../files/file-table.ts";
 import { plainBytes } from "../plain-bytes.ts";
-import { sizeOrNull } from "../state-machine.ts";
 import { thrownMessage } from "./call-machine.ts";
-import type { Host, HostIO, Settings } from "./host-options.ts";
+import { type Host, type HostIO, isDecided, type Settings } from "./host-options.ts";
 import { pinnedTable, settingsOn } from "./hosted-files.ts";
 import { checkedChunk } from "./saving-faults.ts";
 import { nextChunk, type SnapshotChunk, takeSnapshot } from "./service-snapshot.ts";
+import { sizeOfState } from "./state-report.ts";
 
 /** One step reads about this much, and at least one chunk. */
 const stepBytes = 524_288;
@@ -32,20 +32,21 @@ const guarded = (s: Host, io: HostIO, id: number, run: () => void): void => {
   }
 };
 
-export const beginBackup = (
-  s: Host,
-  io: HostIO,
-  { machine, slicing }: Settings,
-  id: number,
-  principal?: Principal,
-): void =>
+export const beginBackup = (s: Host, io: HostIO, settings: Settings, id: number, principal?: Principal): void =>
   guarded(s, io, id, () => {
+    const { machine, slicing } = settings;
     const why = machine.access?.backupRefusal(s.data, principal) ?? null;
     if (why !== null) return io.up.backedUp!(id, { kind: "refused", why });
     s.backups ??= new Map();
     s.backups.set(id, { ...takeSnapshot(s, s.index, slicing), ...(s.table && { pin: pinOf(s.table) }) });
-    const { name, version } = machine;
-    io.up.backedUp!(id, { kind: "begun", index: s.index, machine: name, version, size: sizeOrNull(machine, s.data) });
+    io.up.backedUp!(id, {
+      kind: "begun",
+      index: s.index,
+      machine: machine.name,
+      version: s.transactions?.version ?? machine.version,
+      size: sizeOfState(s, settings),
+      ...(isDecided(s) && { hasChanges: true }),
+    });
   });
 
 export const continueBackup = (s: Host, io: HostIO, settings: Settings, id: number): void => {

@@ -11,7 +11,17 @@ import type { HostIO, Settings } from "./host-options.ts";
 export const machineFailed = { kind: "machine failed" } as const;
 
 export const thrownMessage = (error: unknown): string =>
-  isError(error) ? String(error.message) : "it threw a value that is not an Error";
+  isError(error) ? String(error.message) : typeof error === "string" ? error : "it threw a value that is not an Error";
+
+/** A path or an error may quote a long text from a client. */
+const causeLengthMax = 500;
+
+export const shortened = (cause: string): string =>
+  cause.length > causeLengthMax ? `${cause.slice(0, causeLengthMax)}…` : cause;
+
+/** The text of an alarm, or nothing if there is no cause. */
+export const sentences = (cause: string | undefined, effect: string): readonly string[] =>
+  cause === undefined ? [] : [`${shortened(cause)}. ${effect}`];
 
 /**
  * Rethrows a storage error, because other replicas, whose disks work, would get a different result. Also rethrows a

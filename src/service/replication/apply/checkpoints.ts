@@ -48,7 +48,7 @@ export const sliceCheckpoint = (s: Host, io: HostIO, settings: Settings, taking:
   }
   const { last, heads } = checkpoint;
   if (last === null || store.synced < last.sync) return io.timers.slice.set(diskPollMs);
-  endSaving(s, settings);
+  endSaving(s);
   const files: LocalFiles = { folder: table.folder, lastFile: table.lastFile, heads: [...heads.values()] };
   io.up.slicedWithFiles!(taking.index, last.number, last.chunk, files);
 };

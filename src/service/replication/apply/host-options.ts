@@ -3,13 +3,20 @@ import type { FileStore } from "../../../model/files/file-store.ts";
 import type { IO, Port } from "../../../model/index.ts";
 import type { Principal } from "../access-control.ts";
 import type { BackupStep } from "../backup-step.ts";
-import type { CommandEnd, End, Entry, MemberAddress, RunEnd } from "../entry.ts";
+import type { CommandEnd, DecisionEntry, End, Entry, MemberAddress, RunEnd } from "../entry.ts";
 import type { FileTable, Pin } from "../files/file-table.ts";
 import type { Volume } from "../files/volume.ts";
 import type { ClientSessions, SessionLimits } from "../sessions/client-sessions.ts";
 import type { MachineOnVolume, Slicing, StateHash, StateMachine, StateSize } from "../state-machine.ts";
+import type { Handles } from "../transactions/changes.ts";
+import type { CodeVersion } from "../transactions/decision.ts";
+import type { Supervisor } from "../transactions/transaction.ts";
+import type { Basing } from "./bases.ts";
+import type { Batch } from "./decide.ts";
 import type { HeldQueries } from "./held-queries.ts";
+import type { LiveQuery } from "./live-queries.ts";
 import type { IncomingSnapshot, OutgoingSnapshot, ServiceData, SnapshotChunk } from "./service-snapshot.ts";
+import type { Hashing } from "./state-report.ts";
 
 /** The state machine's answer to a query, a part of that answer, or the reason why there is none. */
 export type Answered<Result> =
@@ -18,9 +25,20 @@ export type Answered<Result> =
   | { readonly kind: "held" }
   /** A result of a followed query. If it is current, the query is held. Otherwise `more` fetches the next result. */
   | { readonly kind: "followed"; readonly result: Result; readonly isCurrent: boolean }
+  /** A followed query has run again, with the same result. */
+  | { readonly kind: "unchanged" }
+  /** The state has a version that this replica's code doesn't understand. */
+  | { readonly kind: "other version" }
   /** The result exceeds the size limit. */
   | { readonly kind: "too large" }
   | { readonly kind: "machine failed" };
+
+/** What a replica must know about a state that runs in transactions, or is about to. */
+export interface Mode {
+  /** The version of the state. Null until its first base is complete. */
+  readonly version: number | null;
+  readonly holdsQueries: boolean;
+}
 
 /** The disk space that a state takes. */
 export interface StateMeasure {
@@ -43,6 +61,10 @@ export interface HostedMachine<Answer, Query, Result> extends Port {
     readonly openFiles?: () => void;
     /** Applies the next entry. Indexes must increase. */
     readonly apply: (index: number, entry: Entry) => void;
+    /** Runs a batch as a transaction, without changing the state. A `decided` indication follows. */
+    readonly decide?: (batch: Batch) => void;
+    /** Requests the next slice of a base. A `baseSliced` or `baseFailed` indication follows. */
+    readonly sliceBase?: (timeMs: number) => void;
     /**
      * Answers queries from the current state, and long ones with their first part. The queries get consecutive ids,
      * starting at `first`. Once the work exceeds `workMax`, the remaining queries are skipped.
@@ -85,6 +107,14 @@ export interface HostedMachine<Answer, Query, Result> extends Port {
   readonly indications: {
     /** The answer to `beginBackup` or `continueBackup`. */
     readonly backedUp?: (id: number, step: BackupStep) => void;
+    /** The entry to log. With `delaysQueries`, a query would be slow until that entry is applied. */
+    readonly decided?: (entry: DecisionEntry, delaysQueries: boolean) => void;
+    /** The entry to log. Null if the state machine has done other work, and must be asked again. */
+    readonly baseSliced?: (entry: Entry | null) => void;
+    /** The state is not plain data, or `migrate` has failed. */
+    readonly baseFailed?: () => void;
+    /** Emitted whenever the mode changes. Null if replicas execute the commands. */
+    readonly mode?: (mode: Mode | null) => void;
     /** An entry was applied. */
     readonly applied: (index: number, entry: Entry, end: End<Answer>) => void;
     /** The hash of the state right after an index. All replicas hash at the same indexes. */
@@ -143,6 +173,8 @@ export interface HostRules {
   readonly kept: <Answer>(sessions: ClientSessions<Answer>) => ClientSessions<Answer>;
   /** The state into which a snapshot is restored. It must be the empty one. */
   readonly restoredInto: <State>(empty: State, present: State) => State;
+  /** Whether a decision was made on the present state. */
+  readonly isDecidedOn: (after: number, serial: number) => boolean;
 }
 
 export const hostRules: HostRules = {
@@ -152,6 +184,7 @@ export const hostRules: HostRules = {
   remembers: () => true,
   kept: (sessions) => sessions,
   restoredInto: (empty) => empty,
+  isDecidedOn: (after, serial) => after === serial,
 };
 
 /** Options of `machineHost`. They must be the same at every replica of a service. */
@@ -159,6 +192,8 @@ export interface MachineHostOptions {
   readonly limits: SessionLimits;
   /** Log entries between two hashes of the state. The first hashes are taken at shorter intervals. */
   readonly hashEvery: number;
+  /** @internal */
+  readonly supervisor?: Supervisor | undefined;
   readonly rules?: Partial<HostRules>;
 }
 
@@ -169,21 +204,27 @@ export interface Answering<State, Query> {
   readonly query: Query;
   readonly cursor: unknown;
   readonly pin?: Pin | undefined;
+  /** Set if the query is answered in one piece, even if the state machine has `parts`. */
+  readonly isWhole?: true;
+}
+
+/** How far the commands of a batch are applied. */
+export interface RunsProgress {
+  /** The outcomes of the completed runs. `run` has the outcomes so far of the run in progress. */
+  readonly runs: RunEnd<unknown>[];
+  run: { readonly ends: CommandEnd<unknown>[]; readonly again: number[] } | null;
+  /** The number of commands in the complete runs. */
+  place: number;
 }
 
 /** An entry that is being applied. */
-export interface Applying {
+export interface Applying extends RunsProgress {
   readonly index: number;
   readonly entry: Entry;
   /** The time by which sessions expire. */
   readonly nowMs: number;
   /** The position of the state before the entry, for held queries. */
   readonly position: number | null;
-  /** The outcomes of the entry's completed runs. `run` has the outcomes so far of the run in progress. */
-  readonly runs: RunEnd<unknown>[];
-  run: { readonly ends: CommandEnd<unknown>[]; readonly again: number[] } | null;
-  /** The number of commands in the complete runs. */
-  place: number;
   end: End<unknown> | null;
 }
 
@@ -199,6 +240,16 @@ export interface HostState<State, Answer, Query> extends ServiceData<State, Answ
    * it through the status as often as they like.
    */
   lastHash: { readonly index: number; readonly hash: StateHash } | null;
+  /** The index at the last status. */
+  reportedAt?: number;
+  hashing?: Hashing;
+  /** The version of the last snapshot that was restored, if it is older than the state machine and has no base. */
+  restoredVersion?: number;
+  /** The base that the log has begun, and the number of its slices so far. */
+  base?: { readonly handles: Handles; slices: number };
+  basing?: Basing;
+  /** Why this replica could not make a base when it led. */
+  baseFault?: string;
   /** Why the state can't be saved, and why the latest calls of `passTime` and `dueMs` failed. Absent without a fault. */
   savingFault?: string;
   passTimeFault?: string;
@@ -211,6 +262,8 @@ export interface HostState<State, Answer, Query> extends ServiceData<State, Answ
   readonly held: HeldQueries<Query>;
   /** Absent until a query is followed. */
   followed?: HeldQueries<Query>;
+  /** The followed queries of a state machine without `polling`. */
+  live?: Map<number, LiveQuery>;
   /** The last `version` of the access control. Absent while that is 0. */
   accessVersion?: number;
   /** The files of `data`. This and the following fields are absent if the state is kept in memory. */
@@ -231,12 +284,16 @@ export type HostSpec<State, Answer, Query, Result> = {
   uses: Record<never, never>;
   state: HostState<State, Answer, Query>;
   disk: { files: FileStore | null };
-  timers: { slice: []; maintain: []; proceed: [] };
+  timers: { slice: []; maintain: []; proceed: []; hash: [] };
 };
 
 /** States, commands, queries and answers are opaque inside the host. */
 export type Host = HostState<unknown, unknown, unknown>;
 export type HostIO = IO<HostSpec<unknown, unknown, unknown, unknown>>;
+
+/** Whether the state has a base, so that only decisions change it. */
+export const isDecided = ({ transactions }: Pick<Host, "transactions">): boolean =>
+  transactions !== undefined && transactions.version !== null;
 
 type AnyOnVolume = MachineOnVolume<unknown, unknown, unknown, unknown, unknown>;
 
@@ -247,5 +304,7 @@ export interface Settings extends Omit<MachineHostOptions, "rules"> {
   readonly slicing: Slicing<unknown>;
   readonly onVolume: ((volume: Volume) => AnyOnVolume) | undefined;
   readonly stopsOnFault: boolean;
+  readonly isTransactional: boolean;
+  readonly code: CodeVersion;
   readonly rules: HostRules;
 }

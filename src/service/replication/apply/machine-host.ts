@@ -2,9 +2,12 @@ import { hostFiles } from "../../../model/files/file-store.ts";
 import { assert, type Module } from "../../../model/index.ts";
 import { hashOrFault, initialStateOf, type StateMachine, slicingOf } from "../state-machine.ts";
 import { stopsOnFault } from "../stops-on-fault.ts";
+import { runsInTransactions } from "../transactions/decision.ts";
 import { answerFurther, answerQueries } from "./answers.ts";
 import { apply, resumeApplying } from "./apply.ts";
 import { beginBackup, continueBackup, endBackup } from "./backups.ts";
+import { sliceBase } from "./bases.ts";
+import { decide } from "./decide.ts";
 import { withDeferral } from "./deferral.ts";
 import { dropHeld, noHeldQueries } from "./held-queries.ts";
 import {
@@ -12,12 +15,13 @@ import {
   type HostIO,
   type HostSpec,
   hostRules,
+  isDecided,
   type MachineHostOptions,
   type Settings,
 } from "./host-options.ts";
 import { maintain, maintainSoon, measure, newTable, reportUnusedFiles, settingsOn } from "./hosted-files.ts";
 import { beginSnapshot, restoreChunk, sliceSnapshot } from "./snapshots.ts";
-import { reportState } from "./state-report.ts";
+import { continueHashing, reportState } from "./state-report.ts";
 
 const marks: readonly string[] = [
   "a command comes again",
@@ -39,21 +43,27 @@ const moveToFiles = (s: Host, io: HostIO, settings: Settings): void => {
 
 const handlersOf = (settings: Settings): Module<HostSpec<unknown, unknown, unknown, unknown>>["upon"] => {
   const of = (s: Host, io: HostIO): Settings => settingsOn(io, settings, s.table);
+  // A transaction calls the supervisor itself.
+  const supervised = (s: Host, run: () => void): void =>
+    settings.supervisor === undefined || isDecided(s) ? run() : settings.supervisor.during(run);
   return {
     request: {
       apply(s, io, index, entry) {
-        apply(s, io, of(s, io), index, entry);
+        supervised(s, () => apply(s, io, of(s, io), index, entry));
         if (s.table !== undefined) maintainSoon(s, io, of(s, io));
       },
+      decide: (s, io, batch) => decide(s, io, settings, batch),
+      sliceBase: (s, io, timeMs) => sliceBase(s, io, settings, timeMs),
       openFiles: (s, io) => moveToFiles(s, io, settings),
       query: (s, io, first, queries, workMax, follows) =>
-        answerQueries(s, io, of(s, io), first, queries, workMax, follows),
+        supervised(s, () => answerQueries(s, io, of(s, io), first, queries, workMax, follows)),
       queryFor: (s, io, first, queries, workMax, { follows, principal }) =>
-        answerQueries(s, io, of(s, io), first, queries, workMax, follows, principal),
-      askPosition: (s, io, clients) => io.up.position!(of(s, io).machine.polling!.position(s.data), clients),
-      more: (s, io, id, principal) => answerFurther(s, io, of(s, io), id, principal),
+        supervised(s, () => answerQueries(s, io, of(s, io), first, queries, workMax, follows, principal)),
+      askPosition: (s, io, clients) => io.up.position!(of(s, io).machine.polling?.position(s.data) ?? 0, clients),
+      more: (s, io, id, principal) => supervised(s, () => answerFurther(s, io, of(s, io), id, principal)),
       drop(s, _io, id) {
         s.answering.delete(id);
+        s.live?.delete(id);
         dropHeld(s.held, id);
         if (s.followed !== undefined) dropHeld(s.followed, id);
       },
@@ -72,6 +82,7 @@ const handlersOf = (settings: Settings): Module<HostSpec<unknown, unknown, unkno
     },
     timer: {
       slice: (s, io) => sliceSnapshot(s, io, of(s, io)),
+      hash: continueHashing,
       maintain: (s, io) => maintain(s, io, of(s, io)),
       proceed: (s, io) => resumeApplying(s, io, of(s, io)),
     },
@@ -87,7 +98,7 @@ const handlersOf = (settings: Settings): Module<HostSpec<unknown, unknown, unkno
  */
 export const machineHost = <State, Command, Answer, Query, Result>(
   hosted: StateMachine<State, Command, Answer, Query, Result>,
-  { limits, hashEvery, rules = {} }: MachineHostOptions,
+  { limits, hashEvery, supervisor, rules = {} }: MachineHostOptions,
 ): Module<HostSpec<State, Answer, Query, Result>> => {
   const machine = hosted as unknown as Settings["machine"];
   const settings: Settings = {
@@ -95,14 +106,17 @@ export const machineHost = <State, Command, Answer, Query, Result>(
     slicing: slicingOf(machine),
     onVolume: machine.onVolume?.bind(machine),
     stopsOnFault: stopsOnFault(machine),
+    isTransactional: runsInTransactions(machine),
+    code: { version: machine.version, migrates: machine.migrate !== undefined },
     limits,
     hashEvery,
+    supervisor,
     rules: { ...hostRules, ...rules },
   };
   const host: Module<HostSpec<unknown, unknown, unknown, unknown>> = {
     name: "machine host",
     source: "Schneider 1990; Ongaro 2014, 6.3",
-    marks,
+    marks: settings.isTransactional ? [...marks, "a base"] : marks,
     init: () => ({
       data: initialStateOf(machine),
       sessions: new Map(),

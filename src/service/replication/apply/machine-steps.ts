@@ -4,15 +4,18 @@
  */
 import { clone } from "../../../model/index.ts";
 import type { Principal } from "../access-control.ts";
-import { clientUrlsFeature } from "../client-urls.ts";
+import { type ClientUrls, clientUrlsFeature } from "../client-urls.ts";
 import type { Entry } from "../entry.ts";
 import type { StateMachine, Turn } from "../state-machine.ts";
 import { isPending } from "../timeline.ts";
+import type { Owed } from "../transactions/decision.ts";
 import type { ServiceData } from "./service-snapshot.ts";
 import { commandWorkMax, newMeter } from "./work.ts";
 
 /** The part of the replicated state that decides the context of a command. */
-export type LogContext = Pick<ServiceData<unknown, unknown>, "timeMs" | "timeline" | "urls">;
+export interface LogContext extends Pick<ServiceData<unknown, unknown>, "timeMs" | "timeline"> {
+  urls?: ClientUrls | undefined;
+}
 
 const featuresWithUrls = [clientUrlsFeature] as const;
 
@@ -44,16 +47,33 @@ export const executeCommand = <State, Command, Answer, Query, Result>(
   return access?.command(state, command, principal, turn) ?? machine.apply(state, command, turn);
 };
 
-/** Passes on the policy, the restore or the feature that an entry brings. The timeline must not include the entry yet. */
+/** Adds to `owed` the policy, the restore or the feature that an entry brings. The timeline must not include it yet. */
+export const owedAfter = (owed: Owed | undefined, entry: Entry, timeline: LogContext["timeline"]): Owed | undefined => {
+  if (entry.kind === "enable") return { ...owed, features: [...(owed?.features ?? []), entry.feature] };
+  if (entry.kind !== "epoch") return owed;
+  const withPolicy = entry.policy === undefined ? owed : { ...owed, policy: entry.policy };
+  return isPending(entry.restore, timeline) ? { ...withPolicy, floor: entry.restore!.floor } : withPolicy;
+};
+
+export const payOwed = <State>(
+  machine: Pick<StateMachine<State, never, unknown>, "policy" | "afterRestore" | "enable">,
+  state: State,
+  { features = [], policy, floor }: Owed,
+  timeMs: number,
+): void => {
+  for (const feature of features) machine.enable?.(state, feature);
+  // The leader's entry holds the very object that `propose` has returned, and that it will log again in its next term.
+  if (policy !== undefined) machine.policy?.adopt(state, clone(policy), timeMs);
+  if (floor !== undefined) machine.afterRestore?.(state, floor);
+};
+
+/** Passes on at once what an entry brings. */
 export const configureMachine = <State>(
   machine: Pick<StateMachine<State, never, unknown>, "policy" | "afterRestore" | "enable">,
   state: State,
   entry: Entry,
   { timeMs, timeline }: LogContext,
 ): void => {
-  if (entry.kind === "enable") machine.enable?.(state, entry.feature);
-  if (entry.kind !== "epoch") return;
-  // The leader's entry holds the very object that `propose` has returned, and that it will log again in its next term.
-  if (entry.policy !== undefined) machine.policy?.adopt(state, clone(entry.policy), timeMs);
-  if (isPending(entry.restore, timeline)) machine.afterRestore?.(state, entry.restore!.floor);
+  const owed = owedAfter(undefined, entry, timeline);
+  if (owed !== undefined) payOwed(machine, state, owed, timeMs);
 };

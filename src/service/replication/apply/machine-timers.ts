@@ -1,5 +1,5 @@
 import { MachineStateError, synchronous } from "../state-machine.ts";
-import { attempt } from "./call-machine.ts";
+import { attempt, sentences } from "./call-machine.ts";
 import type { Host, HostIO, Settings } from "./host-options.ts";
 
 /** The deadline of a state machine that has none. */
@@ -13,6 +13,15 @@ export const deadlineOf = (dueMs: unknown): number => {
   throw new MachineStateError(`dueMs must return a service time, or Infinity if nothing is due, but not ${found}`);
 };
 
+/** The alarms for the errors of `passTime` and `dueMs`, if they have any. */
+export const timerAlarms = (name: string, passTimeError?: string, dueMsError?: string): string[] => {
+  const failsIn = (member: string, why?: string) => why && `the machine "${name}" fails in ${member}: ${why}`;
+  return [
+    ...sentences(failsIn("passTime", passTimeError), "Deadlines may pass late or never"),
+    ...sentences(failsIn("dueMs", dueMsError), "Deadlines may pass late"),
+  ];
+};
+
 /** Calls `passTime`. If that throws, its changes stay and the entry is applied, at every replica and in every replay. */
 export const passTime = (s: Host, settings: Settings): void => {
   const { machine } = settings;
@@ -22,9 +31,10 @@ export const passTime = (s: Host, settings: Settings): void => {
   else if (s.passTimeFault !== undefined) delete s.passTimeFault;
 };
 
-/** Reports the next deadline. It only decides when an idle leader writes an entry, so it is not replicated. */
+/** Reports the next deadline. It only decides when an idle leader writes an entry. */
 export const reportDeadline = (s: Host, io: HostIO, settings: Settings): void => {
   const { machine } = settings;
+  if (s.transactions !== undefined) return io.up.due(s.transactions.dueMs);
   if (machine.dueMs === undefined) return;
   const end = attempt(settings, () => deadlineOf(machine.dueMs!(s.data)));
   if (end.kind === "fault") {

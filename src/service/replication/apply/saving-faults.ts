@@ -26,8 +26,8 @@ export const attemptSaving = <T>(s: Host, io: HostIO, settings: Settings, step: 
   return null;
 };
 
-/** Ends a snapshot whose chunks are complete. A state without `slicing` ends its alarm in `reportState` instead. */
-export const endSaving = (s: Host, { machine }: Settings): void => {
+/** Ends a snapshot whose chunks are complete. */
+export const endSaving = (s: Host): void => {
   s.taking = null;
-  if (machine.slicing !== undefined) delete s.savingFault;
+  delete s.savingFault;
 };

@@ -7,6 +7,10 @@ import { plainBytes } from "../plain-bytes.ts";
 import { type ClientSession, type ClientSessions, copySessions } from "../sessions/client-sessions.ts";
 import { type Slicing, synchronous } from "../state-machine.ts";
 import type { Timeline } from "../timeline.ts";
+import { type Changes, type Handles, noHandles } from "../transactions/changes.ts";
+import type { Transactions } from "../transactions/decision.ts";
+import { buildWithDraft } from "../transactions/draft.ts";
+import { isComplete, type StateView, sliceOf, viewOf } from "../transactions/state-view.ts";
 
 /** The replicated state of a service. `data` is the state of the state machine. */
 export interface ServiceData<State, Answer> {
@@ -20,6 +24,8 @@ export interface ServiceData<State, Answer> {
   timeline: Timeline | null;
   /** The members' etcd URLs. Absent until the log records them. */
   urls?: ClientUrls;
+  /** Absent while replicas execute the commands. */
+  transactions?: Transactions;
 }
 
 /** A chunk of a snapshot. The header (`service`) comes first, then the sessions, then the state machine's chunks. */
@@ -32,11 +38,14 @@ export type SnapshotChunk =
       readonly addresses: ReadonlyMap<number, MemberAddress>;
       readonly timeline?: Timeline;
       readonly urls?: ClientUrls;
+      /** If present, the state follows as `changes`. */
+      readonly transactions?: Transactions;
       /** The state machine's chunks refer to files. */
       readonly isCheckpoint?: true;
     }
   | { readonly kind: "sessions"; readonly sessions: ClientSessions<unknown> }
-  | { readonly kind: "machine"; readonly chunk: unknown };
+  | { readonly kind: "machine"; readonly chunk: unknown }
+  | { readonly kind: "changes"; readonly changes: Changes };
 
 /** The files of a checkpoint in progress. */
 export interface Checkpoint {
@@ -55,6 +64,8 @@ export interface OutgoingSnapshot<State> extends ServiceData<State, unknown> {
   number: number;
   /** The cursor of the state machine's next chunk. */
   cursor: string | null;
+  /** For a state that runs in transactions, in place of `data` and `cursor`. */
+  readonly view?: StateView;
   readonly pin?: Pin;
   readonly checkpoint?: Checkpoint;
 }
@@ -62,6 +73,8 @@ export interface OutgoingSnapshot<State> extends ServiceData<State, unknown> {
 /** A snapshot that is being restored. The old state stays in use until the last chunk has arrived. */
 export interface IncomingSnapshot<State, Answer> extends ServiceData<State, Answer> {
   readonly version: number;
+  /** For a state that runs in transactions. */
+  readonly handles?: Handles;
   readonly table?: FileTable;
   readonly isCheckpoint?: true;
 }
@@ -79,19 +92,28 @@ const endsPerChunk = 1_000;
  */
 const bytesPerChunk = 1_048_576;
 
+/** A frozen state is saved like any other that replicas have executed. Only a backup does that. */
+const viewedData = <State>(
+  { data, transactions }: ServiceData<State, unknown>,
+  slicing: Slicing<State>,
+): Pick<OutgoingSnapshot<State>, "data" | "view" | "transactions"> =>
+  transactions === undefined || transactions.version === null
+    ? { data: synchronous("slicing.view", slicing.view(data)) }
+    : { data: null as State, view: viewOf(data as object), transactions };
+
 /** Starts a snapshot of the current state. */
 export const takeSnapshot = <State>(
-  { data, sessions, addresses, timeMs, timeline, urls }: ServiceData<State, unknown>,
+  service: ServiceData<State, unknown>,
   index: number,
   slicing: Slicing<State>,
 ): OutgoingSnapshot<State> => ({
   index,
-  data: synchronous("slicing.view", slicing.view(data)),
-  sessions: copySessions(sessions),
-  addresses: new Map(addresses),
-  timeMs,
-  timeline,
-  ...(urls && { urls }),
+  ...viewedData(service, slicing),
+  sessions: copySessions(service.sessions),
+  addresses: new Map(service.addresses),
+  timeMs: service.timeMs,
+  timeline: service.timeline,
+  ...(service.urls && { urls: service.urls }),
   number: 0,
   cursor: null,
 });
@@ -122,23 +144,25 @@ export const nextChunk = <State>(
   slicing: Slicing<State>,
   { name, version }: MachineVersion,
 ): NextChunk => {
-  const { sessions, addresses, timeMs, timeline, urls, checkpoint } = taking;
+  const { sessions, addresses, timeMs, timeline, urls, checkpoint, transactions, view } = taking;
   taking.number++;
   if (taking.number === 1)
     return {
       chunk: {
         kind: "service",
         machine: name,
-        version,
+        version: transactions?.version ?? version,
         timeMs,
         addresses,
         ...(timeline && { timeline }),
         ...(urls && { urls }),
+        ...(transactions && { transactions }),
         ...(checkpoint && { isCheckpoint: true }),
       },
       isLast: false,
     };
   if (sessions.size > 0) return { chunk: { kind: "sessions", sessions: takeSessionChunk(sessions) }, isLast: false };
+  if (view !== undefined) return { chunk: { kind: "changes", changes: sliceOf(view) }, isLast: isComplete(view) };
   const { chunk, next } = synchronous("slicing.slice", slicing.slice(taking.data, taking.cursor));
   taking.cursor = next;
   return { chunk: { kind: "machine", chunk }, isLast: next === null };
@@ -157,12 +181,13 @@ export const beginRestore = <State, Answer>(
   { name, version }: MachineVersion,
   data: State,
 ): IncomingSnapshot<State, Answer> => {
-  if (chunk.machine !== name || chunk.version > version)
+  // A replica can follow a state that runs in transactions without understanding it.
+  if (chunk.machine !== name || (chunk.version > version && chunk.transactions === undefined))
     throw new SnapshotVersionError(
       `the snapshot is of ${chunk.machine}, version ${chunk.version}; this replica runs ${name}, version ${version}: ` +
         "start it with the program that the other replicas run",
     );
-  const { timeMs, addresses, timeline = null, urls, isCheckpoint } = chunk;
+  const { timeMs, addresses, timeline = null, urls, isCheckpoint, transactions } = chunk;
   return {
     data,
     sessions: new Map(),
@@ -171,6 +196,7 @@ export const beginRestore = <State, Answer>(
     timeline,
     ...(urls && { urls }),
     version: chunk.version,
+    ...(transactions && { transactions, handles: noHandles() }),
     ...(isCheckpoint && { isCheckpoint }),
   };
 };
@@ -182,7 +208,10 @@ export const addChunk = <State, Answer>(
   slicing: Slicing<State>,
 ): void => {
   // The log keeps the chunk to send it to other replicas, so the state gets copies.
-  if (chunk.kind === "machine")
+  if (chunk.kind === "changes") {
+    buildWithDraft(incoming.handles!, chunk.changes);
+    incoming.data = incoming.handles!.found[0] as State;
+  } else if (chunk.kind === "machine")
     incoming.data = synchronous(
       "slicing.restore",
       slicing.restore(incoming.data, clone(chunk.chunk), incoming.version),

@@ -11,5 +11,9 @@ export const recordOwner = (s: Host, { machine }: Settings, session: number, pri
     s.sessions.get(session)!.owner = machine.access.ownerOf(s.data, principal);
 };
 
-export const isForeign = (s: Host, { machine: { access } }: Settings, session: number, by?: Principal): boolean =>
-  access?.isEnabled(s.data) === true && s.sessions.get(session)?.owner !== access.ownerOf(s.data, by);
+export const isForeign = (
+  s: Pick<Host, "data" | "sessions">,
+  { machine: { access } }: Settings,
+  session: number,
+  by?: Principal,
+): boolean => access?.isEnabled(s.data) === true && s.sessions.get(session)?.owner !== access.ownerOf(s.data, by);

@@ -3,9 +3,11 @@ import { assert } from "../../../model/index.ts";
 import { pinOf } from "../files/file-table.ts";
 import { initialStateOf } from "../state-machine.ts";
 import { heldPosition, wakeQueries } from "./answers.ts";
+import { reportMode } from "./apply-decided.ts";
 import { beginCheckpoint, sliceCheckpoint } from "./checkpoints.ts";
-import type { Host, HostIO, Settings } from "./host-options.ts";
+import { type Host, type HostIO, isDecided, type Settings } from "./host-options.ts";
 import { newTable, retireTable, settingsOn } from "./hosted-files.ts";
+import { wakeLiveQueries } from "./live-queries.ts";
 import { reportDeadline } from "./machine-timers.ts";
 import { attemptSaving, checkedChunk, endSaving } from "./saving-faults.ts";
 import {
@@ -21,6 +23,11 @@ import {
 export const beginSnapshot = (s: Host, io: HostIO, settings: Settings, mayBeCheckpoint: boolean): void => {
   const { rules, slicing, machine } = settings;
   const { table } = s;
+  // No snapshot holds a frozen state or an unfinished base. The replica tries again afterwards.
+  if (s.base !== undefined || (s.transactions !== undefined && !isDecided(s))) {
+    s.taking = null;
+    return io.up.snapshotFailed!();
+  }
   const isCheckpoint = mayBeCheckpoint && table !== undefined;
   const service = { ...s, sessions: rules.kept(s.sessions) };
   const taking = attemptSaving(s, io, settings, () =>
@@ -43,8 +50,17 @@ export const sliceSnapshot = (s: Host, io: HostIO, settings: Settings): void => 
     checkedChunk(settings, nextChunk(taking, settings.slicing, settings.machine)),
   );
   if (next === null) return;
-  if (next.isLast) endSaving(s, settings);
+  if (next.isLast) endSaving(s);
   io.up.sliced(index, number, next.chunk, next.isLast);
+};
+
+const installMode = (s: Host, { machine }: Settings, transactions: Host["transactions"], version: number): void => {
+  delete s.base;
+  delete s.basing;
+  if (transactions === undefined) delete s.transactions;
+  else s.transactions = transactions;
+  if (transactions === undefined && version < machine.version) s.restoredVersion = version;
+  else delete s.restoredVersion;
 };
 
 /** Replaces the state by a completely restored snapshot. */
@@ -53,7 +69,17 @@ const installSnapshot = (
   io: HostIO,
   settings: Settings,
   index: number,
-  { data, sessions, addresses, timeMs, timeline, urls, table }: IncomingSnapshot<unknown, unknown>,
+  {
+    data,
+    sessions,
+    addresses,
+    timeMs,
+    timeline,
+    urls,
+    table,
+    transactions,
+    version,
+  }: IncomingSnapshot<unknown, unknown>,
 ): void => {
   retireTable(s, s.table);
   if (table !== undefined) s.table = table;
@@ -64,12 +90,15 @@ const installSnapshot = (
   s.timeline = timeline;
   if (urls !== undefined) s.urls = urls;
   s.index = index;
+  installMode(s, settings, transactions, version);
+  delete s.reportedAt;
   if (table === undefined) s.lastHash = null;
   delete s.savingFault;
   delete s.passTimeFault;
   s.incoming = null;
   io.mark("a restored snapshot");
   io.up.restored(index, timeMs);
+  if (settings.isTransactional) reportMode(s, io);
   reportDeadline(s, io, settings);
   io.up.addresses(new Map(addresses));
 };
@@ -89,6 +118,11 @@ const beginIncoming = (
     ...beginRestore(header, machine, rules.restoredInto(initialStateOf(machine), s.data)),
     ...(table && { table }),
   };
+  if (header.transactions !== undefined && !settings.isTransactional)
+    throw new SnapshotVersionError(
+      `the snapshot of ${header.machine} runs in transactions, but this replica's state machine does not: ` +
+        "start it with the program that the other replicas run",
+    );
   if (header.isCheckpoint === true && (table === undefined || files === undefined))
     throw new SnapshotVersionError(
       `the snapshot of ${header.machine} refers to files, but this replica's state machine keeps none: ` +
@@ -117,4 +151,5 @@ export const restoreChunk = (
   const position = heldPosition(s, present);
   installSnapshot(s, io, settings, index, s.incoming);
   wakeQueries(s, io, settings, position);
+  wakeLiveQueries(s, io);
 };

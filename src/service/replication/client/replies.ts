@@ -66,7 +66,8 @@ const onCommandEnd = (
   if (call === undefined) return io.note("an answer that nobody waits for");
   if (end.kind === "answer") endCommand(s, io, call, { kind: "answer", answer: end.answer });
   else if (end.kind === "refused") onCommandRefused(s, io, settings, from, call, end.why, { leader: null });
-  else failCommand(s, io, call, "machine failed", "maybe");
+  else if (end.error === undefined) failCommand(s, io, call, "machine failed", "maybe");
+  else endCommand(s, io, call, { kind: "failed", why: "machine failed", happened: "no", error: end.error });
 };
 
 const onQueryRefused = (

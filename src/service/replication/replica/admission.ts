@@ -1,7 +1,7 @@
 import { type CommandRun, commandsOf } from "../entry.ts";
 import type { Replica, ReplicaIO, Settings } from "./replica-options.ts";
 import type { Sent } from "./replica-state.ts";
-import { refuseRun, reply } from "./replies.ts";
+import { refuseRun, replyEnds } from "./replies.ts";
 import {
   diskSpaceOf,
   inFlightBytesMax,
@@ -73,7 +73,7 @@ export const admitWithoutSpace = (s: Replica, io: ReplicaIO, settings: Settings,
     // A batch is logged as a whole or not at all. So the commands that may use the reserve are refused as `overloaded`,
     // which makes the client retry them without the others.
     const ends = isCarried.map((is) => ({ kind: "refused", why: is ? "overloaded" : "disk full" }) as const);
-    reply(s, io, client, { kind: "executed", session: run.session, first: run.first, ends });
+    replyEnds(s, io, sent, ends);
   } else {
     if (s.handsOver) s.seeking.add(client);
     refuseRun(s, io, sent, s.handsOver ? "not leader" : "disk full", null);

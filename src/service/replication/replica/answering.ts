@@ -23,6 +23,7 @@ const stepWorkMax = 1_048_576;
 const serve = (s: Replica, io: ReplicaIO): void => {
   const { schedule } = s;
   if (schedule.running !== null || schedule.work >= stepWorkMax) return;
+  if (s.mode?.holdsQueries === true || s.deciding?.delaysQueries === true) return;
   const task = nextTask(schedule);
   schedule.running = task;
   if (task === null) return;
@@ -122,7 +123,7 @@ export const onAnswered = (
   const asked = schedule.running;
   assert(asked !== null && typeof asked !== "number", "the state machine answers what it was asked");
   const { client, ids, queries, principal } = asked;
-  for (const message of repliesTo(asked, index, answers)) io.up.reply(client, message);
+  for (const message of repliesTo(asked, index, answers, s)) io.up.reply(client, message);
   const holdMs = holdMsOf(s, settings, client);
   const held: number[] = [];
   const pushed = { ids: [] as number[], results: [] as unknown[] };
@@ -158,6 +159,7 @@ const sendPart = (s: Replica, io: ReplicaIO, number: number, index: number, answ
   const { client, id, parts } = removeOpen(s.schedule, number);
   if (parts === 0) io.timers.part.cancel(number);
   assert(answer.kind !== "held" && answer.kind !== "followed", "a query is held only once");
+  assert(answer.kind !== "unchanged" && answer.kind !== "other version", "only a followed query runs again");
   if (answer.kind !== "answer") return refuseQueries(s, io, client, [id], answer.kind, null);
   const { result, isLast } = answer;
   if (parts === 0 && isLast) return io.up.reply(client, { kind: "results", index, ids: [id], results: [result] });
@@ -182,6 +184,7 @@ export const onPart = (
   if (query === undefined) return endTask(s, io, work);
   if (query.isFollowed !== true) sendPart(s, io, number, index, answer);
   else if (answer.kind === "followed") push(s, io, settings, number, index, answer);
+  else if (answer.kind === "unchanged") s.feeds!.get(query.client)!.behind.delete(query.id);
   else {
     drop(s, io, number);
     io.up.reply(query.client, { kind: "unfollowed", id: query.id });

@@ -1,38 +1,19 @@
-import { assert, type NodeId } from "../../../model/index.ts";
+import { assert } from "../../../model/index.ts";
 import type { Principal } from "../access-control.ts";
 import { withUrls } from "../client-urls.ts";
-import { type CommandRun, commandsOf, type End, type Entry, type RunEnd } from "../entry.ts";
-import type { CommandFailure } from "../outcome.ts";
-import type { Refused } from "../service-messages.ts";
+import { effectsOf } from "../effects.ts";
+import type { CommandRun, End, Entry } from "../entry.ts";
 import { withEpoch } from "../timeline.ts";
 import { admitWithoutSpace, takeAdmitted } from "./admission.ts";
+import { decideNext } from "./deciding.ts";
 import { beginEpoch } from "./epochs.ts";
 import { endRestores } from "./operations.ts";
+import { answerBatch, propose } from "./proposals.ts";
 import type { Replica, ReplicaIO, Settings } from "./replica-options.ts";
 import { entriesOf, executeEntry, type Waiting, weightOf } from "./replica-state.ts";
-import { answer, refuse, refuseRun, refuseSession } from "./replies.ts";
+import { answerOpen, refuseRun, refuseSession } from "./replies.ts";
 import { hasRoomForSession, lacksSpace } from "./space.ts";
 import { adoptUrls } from "./url-records.ts";
-
-/** Rejects the requests of an entry that was not appended to the log. */
-export const refuseWaiting = (
-  s: Replica,
-  io: ReplicaIO,
-  waiting: Waiting,
-  why: Refused<CommandFailure>,
-  leader: NodeId | null,
-): void => {
-  if (waiting.kind === "execute") s.commands -= waiting.commands;
-  refuse(s, io, waiting, why, leader);
-};
-
-const propose = (s: Replica, io: ReplicaIO, settings: Settings, waiting: Waiting, entry: Entry): void => {
-  if (s.role !== "leader") return refuseWaiting(s, io, waiting, "not leader", s.leader);
-  beginEpoch(s, io, settings);
-  const id = ++s.lastId;
-  s.proposed.set(id, waiting);
-  io.log.propose(id, entry);
-};
 
 /** Queues a client's commands for the next batch. */
 export const queueCommands = (s: Replica, io: ReplicaIO, settings: Settings, client: number, run: CommandRun): void => {
@@ -45,13 +26,14 @@ export const queueCommands = (s: Replica, io: ReplicaIO, settings: Settings, cli
 
 /** Proposes the queued commands, in as few entries as their size allows. */
 export const proposeCommands = (s: Replica, io: ReplicaIO, settings: Settings): void => {
-  if (s.sent.length === 0) return;
+  if (decideNext(s, io, settings) || s.sent.length === 0) return;
   const { timeMs } = s;
   const sent = takeAdmitted(s, io, settings);
   if (sent.length > 1) io.mark("a batch of commands");
   for (const some of entriesOf(sent)) {
     const entry = executeEntry(timeMs, some, settings.setting);
-    propose(s, io, settings, { kind: "execute", sent: some, commands: weightOf(entry), term: 0 }, entry);
+    beginEpoch(s, io, settings);
+    propose(s, io, { kind: "execute", sent: some, commands: weightOf(entry), term: 0 }, entry);
   }
 };
 
@@ -67,13 +49,8 @@ export const openSession = (
     return refuseSession(s, io, client, token, "overloaded", null);
   if (s.role === "leader" && !hasRoomForSession(s, io)) return refuseSession(s, io, client, token, "disk full", null);
   const stamp = principal !== undefined && { principal };
-  propose(
-    s,
-    io,
-    settings,
-    { kind: "open", client, token, term: 0, ...stamp },
-    { kind: "open", timeMs: s.timeMs, ...stamp },
-  );
+  beginEpoch(s, io, settings);
+  propose(s, io, { kind: "open", client, token, term: 0, ...stamp }, { kind: "open", timeMs: s.timeMs, ...stamp });
 };
 
 /** Proposes closing a session. No client gets a reply. */
@@ -141,6 +118,15 @@ export const onAppended = (s: Replica, id: number, index: number, term: number):
   s.waiting.set(index, waiting);
 };
 
+const noteForDeciding = (s: Replica, term: number, { kind }: Entry): void => {
+  if (kind === "execute") s.hasExecuted = true;
+  // The state machine will report this too, but a query could overtake that report.
+  if (kind === "freeze") s.mode ??= { version: null, holdsQueries: true };
+  if (s.deciding === undefined || term !== s.term) return;
+  if (kind === "epoch") s.deciding.hasEpoch = true;
+  if (kind === "epoch" || kind === "enable") s.deciding.isDue = true;
+};
+
 /** Passes a committed entry to the state machine. */
 export const onCommitted = (s: Replica, io: ReplicaIO, index: number, term: number, entry: Entry | null): void => {
   assert(index === s.commit + 1, "committed entries arrive in order and without gaps");
@@ -150,9 +136,11 @@ export const onCommitted = (s: Replica, io: ReplicaIO, index: number, term: numb
   // A leader's entries are never overwritten, and `waiting` is cleared when the leader steps down.
   assert((s.waiting.get(index)?.term ?? term) === term, `entry ${index} is not the one that this leader proposed`);
   s.timeMs = Math.max(s.timeMs, entry.timeMs);
-  s.carriedMs = s.timeMs;
+  // Once there are decisions, other entries no longer run the state machine's timers.
+  if (s.mode === undefined || entry.kind === "decision" || entry.kind === "pass") s.carriedMs = s.timeMs;
   s.committedMs = Math.max(s.committedMs, entry.timeMs);
-  if (entry.kind === "execute") s.executedMs = s.committedMs;
+  if (entry.kind === "execute" || (entry.kind === "decision" && entry.runs.length > 0)) s.executedMs = s.committedMs;
+  noteForDeciding(s, term, entry);
   io.machine.apply(index, entry);
   if (entry.kind === "urls") adoptUrls(s, io, withUrls(s.urls, entry.changed));
   if (entry.kind !== "epoch") return;
@@ -161,22 +149,8 @@ export const onCommitted = (s: Replica, io: ReplicaIO, index: number, term: numb
 };
 
 /** Emits `applied` for each command of an entry, except for duplicates and rejected commands. */
-const emitApplied = (
-  io: ReplicaIO,
-  index: number,
-  runs: readonly CommandRun[],
-  ends: readonly RunEnd<unknown>[],
-): void => {
-  let place = 0;
-  runs.forEach((run, at) => {
-    const commands = commandsOf<unknown>(run) ?? [];
-    const { ends: all, again } = ends[at]!;
-    all.forEach((end, number) => {
-      if (end.kind !== "refused" && !again.includes(number))
-        io.up.applied(index, place + number, commands[number], end);
-    });
-    place += run.count;
-  });
+const emitApplied = (io: ReplicaIO, index: number, entry: Entry, end: End<unknown>): void => {
+  for (const { place, command, end: outcome } of effectsOf(entry, end)) io.up.applied(index, place, command, outcome);
 };
 
 /** Replies to the clients of an entry that the state machine has applied. */
@@ -188,13 +162,12 @@ export const onApplied = (
   entry: Entry,
   end: End<unknown>,
 ): void => {
-  if (settings.tells && entry.kind === "execute" && end.kind === "executed")
-    emitApplied(io, index, entry.runs, end.runs);
+  if (settings.tells) emitApplied(io, index, entry, end);
   const waiting = s.waiting.get(index);
   if (waiting !== undefined) {
     s.waiting.delete(index);
-    s.commands -= waiting.kind === "execute" ? waiting.commands : 0;
-    if (!evictAndReopen(s, io, settings, waiting, end)) answer(s, io, waiting, end, settings.commandsMax);
+    if (waiting.kind === "execute") answerBatch(s, io, waiting, end);
+    else if (!evictAndReopen(s, io, settings, waiting, end)) answerOpen(s, io, waiting, end, settings.commandsMax);
   }
   if (entry.kind === "close") s.closing.delete(entry.session);
 };

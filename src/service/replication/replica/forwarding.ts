@@ -24,8 +24,8 @@ export interface SpaceReport {
 
 /** A message between replicas on behalf of a client that reaches a follower, but not the leader. */
 export type ForwardMessage<Answer, Result> =
-  /** The sender accepts forwarded requests. Sent when a session opens. Releases without forwarding never send it. */
-  | { readonly kind: "ready" }
+  /** The sender accepts forwarded requests. Sent when a session opens. `version` is that of its transactions. */
+  | { readonly kind: "ready"; readonly version?: number }
   /** A client's request. The reply repeats `life`, the follower's incarnation, and `id`. */
   | {
       readonly kind: "request";

@@ -1,10 +1,11 @@
 import type { NodeId } from "../../../model/index.ts";
 import type { Role, Term } from "../../consensus/raft/index.ts";
+import { beginDeciding, endDeciding } from "./deciding.ts";
 import { beginEpoch, forwardRestore } from "./epochs.ts";
 import { takeForwarded } from "./forwarding.ts";
 import { abandonUnapplied, endTransfers } from "./operations.ts";
 import type { Replica, ReplicaIO, Settings } from "./replica-options.ts";
-import { clientsOf } from "./replica-state.ts";
+import { clientsOf, countOf } from "./replica-state.ts";
 import { redirect } from "./replies.ts";
 import { startCounting } from "./service-time.ts";
 
@@ -14,9 +15,10 @@ const releaseClients = (s: Replica, io: ReplicaIO): void => {
   s.proposed.clear();
   s.waiting.clear();
   s.closing.clear();
-  s.commands = s.sent.reduce((sum, { run }) => sum + run.count, 0);
+  s.commands = countOf(s.sent);
   redirect(s, io, clients);
   io.timers.count.cancel();
+  endDeciding(s, io);
 };
 
 /** Redirects the clients that were looking for the leader, so that they need not wait for their retry timer. */
@@ -56,5 +58,6 @@ export const onLeadership = (
   if (led || role !== "leader") return;
   s.handsOver = s.isFull && io.log.diskSpace !== undefined;
   startCounting(s, io, settings);
+  beginDeciding(s, io, settings);
   beginEpoch(s, io, settings);
 };

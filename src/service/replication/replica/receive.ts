@@ -114,6 +114,7 @@ export const onForwardMessage = (
 ): void => {
   if (message.kind === "ready") {
     if (!s.forwarding.ready.includes(peer)) s.forwarding.ready.push(peer);
+    if (message.version !== undefined) s.versions = (s.versions ?? new Map()).set(peer, message.version);
     forwardRestore(s, io);
     weighReports(s, io, settings);
   } else if (message.kind === "space") onSpaceReport(s, io, settings, peer, message);

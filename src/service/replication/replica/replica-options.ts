@@ -4,6 +4,7 @@ import type { ReplicatedLog } from "../../consensus/raft/index.ts";
 import type { HostedMachine } from "../apply/host-options.ts";
 import type { SnapshotChunk } from "../apply/service-snapshot.ts";
 import type { CommandRun, Entry } from "../entry.ts";
+import type { CodeVersion } from "../transactions/decision.ts";
 import type { ForwardingLimits, ForwardMessage } from "./forwarding.ts";
 import type { HashReport } from "./hash-reports.ts";
 import type { ServiceReplica } from "./replica-port.ts";
@@ -40,6 +41,13 @@ export const replicaRules: ReplicaRules = {
   idOffsetOfTerm: (_term, draw) => draw(),
 };
 
+/** Describes a state machine that runs in transactions. */
+export interface TransactionOptions extends CodeVersion {
+  readonly name: string;
+  /** Whether every member is known to run transactions too, although none announces that, as in a simulation. */
+  readonly isOneRelease: boolean;
+}
+
 /** Options of a replica. */
 export interface ReplicaOptions {
   /** Maximum pending commands of one session. Clients learn this limit when their session opens. */
@@ -75,6 +83,8 @@ export interface ReplicaOptions {
   readonly policy?: unknown;
   /** Whether the state machine keeps data in files, so that snapshots can refer to the files instead of copying them. */
   readonly keepsFiles: boolean;
+  /** @internal Absent if replicas execute the commands. */
+  readonly transactions?: TransactionOptions | undefined;
   readonly rules?: Partial<ReplicaRules>;
 }
 
@@ -97,6 +107,7 @@ export type ReplicaSpec<Command, Answer, Query, Result> = {
     progress: [];
     catchUp: [];
     retrySnapshot: [];
+    base: [];
   };
   later: { chunk: [] };
 };

@@ -18,11 +18,18 @@ export interface ReplicaStatus {
   readonly applied: number;
   /** Index of the last entry that is known to be committed. */
   readonly commit: number;
-  /** The hash of the state right after the index `hashedAt`. Null if the state cannot be hashed. */
+  /**
+   * The hash of the state right after the index `hashedAt`. A large state is hashed only now and then. Null until then,
+   * and if the state cannot be hashed.
+   */
   readonly stateHash: number | null;
   readonly hashedAt: number;
   /** Why the state cannot be hashed or saved, or why `passTime` or `dueMs` fails. Null if the state machine works. */
   readonly stateFault: string | null;
+  /** The `version` of a state machine that can run in transactions. Absent for any other. */
+  readonly machineVersion?: number;
+  /** The version of the state's form. Present from the first decision on, and so exactly if commands are transactions. */
+  readonly stateVersion?: number;
   /** The members, as far as this replica knows. */
   readonly configuration: Configuration;
   /** Index of the last snapshot that is complete and durable. */

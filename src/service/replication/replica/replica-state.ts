@@ -2,11 +2,12 @@ import type { NodeId } from "../../../model/index.ts";
 import { membersOf } from "../../consensus/raft/configuration.ts";
 import type { Configuration, Repair, ReplicatedLog, Role, Term } from "../../consensus/raft/index.ts";
 import type { Principal } from "../access-control.ts";
-import type { Answered } from "../apply/host-options.ts";
+import type { Answered, Mode } from "../apply/host-options.ts";
 import type { ClientUrls } from "../client-urls.ts";
-import type { CommandRun, Entry } from "../entry.ts";
+import type { CommandEnd, CommandRun, Entry } from "../entry.ts";
 import type { ToClient } from "../service-messages.ts";
 import type { Restore, Timeline } from "../timeline.ts";
+import type { Deciding } from "./deciding.ts";
 import { type Forwarding, noForwarding, type SpaceReport } from "./forwarding.ts";
 import { type HashReports, noReports } from "./hash-reports.ts";
 import { emptySchedule, type QueryBatch, type Schedule } from "./query-schedule.ts";
@@ -16,7 +17,11 @@ import type { OperatorAction, ReplicaStatus } from "./replica-port.ts";
 export interface Sent {
   readonly client: number;
   readonly run: CommandRun;
+  /** The outcomes of the batch's first commands, if `run` is only the rest that their decision has left out. */
+  readonly earlier?: readonly CommandEnd<unknown>[];
 }
+
+export const countOf = (sent: readonly Sent[]): number => sent.reduce((sum, { run }) => sum + run.count, 0);
 
 /** The requests that wait for one entry to be applied. */
 export type Waiting =
@@ -27,7 +32,14 @@ export type Waiting =
       readonly principal?: Principal;
       term: Term;
     }
-  | { readonly kind: "execute"; readonly sent: readonly Sent[]; readonly commands: number; term: Term };
+  | {
+      readonly kind: "execute";
+      readonly sent: readonly Sent[];
+      readonly commands: number;
+      term: Term;
+      /** Marks the one entry that a deciding leader has in flight. */
+      readonly isOwn?: true;
+    };
 
 /**
  * Maximum answers in one message. With several smaller messages, a client can send new queries while the remaining
@@ -40,6 +52,7 @@ export const repliesTo = <Result>(
   { ids }: QueryBatch<unknown>,
   index: number,
   answers: readonly Answered<Result>[],
+  { role, leader }: Pick<ReplicaState<unknown>, "role" | "leader">,
 ): ToClient<never, Result>[] => {
   const replies: ToClient<never, Result>[] = [];
   const failed: number[] = [];
@@ -49,6 +62,13 @@ export const repliesTo = <Result>(
     if (answer.kind === "held" || answer.kind === "followed") return;
     if (answer.kind === "too large")
       replies.push({ kind: "queries refused", ids: [id], why: answer.kind, leader: null });
+    else if (answer.kind === "other version")
+      replies.push({
+        kind: "queries refused",
+        ids: [id],
+        why: role === "leader" ? "overloaded" : "not leader",
+        leader,
+      });
     else if (answer.kind !== "answer") failed.push(id);
     else if (!answer.isLast) replies.push({ kind: "part", id, index, number: 0, result: answer.result, isLast: false });
     else {
@@ -169,6 +189,14 @@ export interface ReplicaState<Query> {
   spaceRequest: number;
   /** Absent if the host does not report its disk space. */
   space?: Space;
+  /** As of the last entry that the state machine has applied. Absent while replicas execute the commands. */
+  mode?: Mode;
+  /** Present while this replica leads, if its state machine runs in transactions. */
+  deciding?: Deciding;
+  /** The versions of the peers' state machines, as they last announced them. Absent without transactions. */
+  versions?: Map<NodeId, number>;
+  /** Whether this replica has executed commands since its start. */
+  hasExecuted?: true;
   /** Commands queued for the next batch. */
   sent: Sent[];
   /** The number of commands in `sent`, `proposed` and `waiting`. */
@@ -200,6 +228,9 @@ export interface ReplicaState<Query> {
   /** The total weight of the applied entries (see `countEntry`), and that total when the last snapshot started. */
   weight: number;
   snapshotWeight: number;
+  /** The estimated size of the last snapshot, and of the commands and changes that were applied since it began. */
+  snapshotBytes: number;
+  appliedBytes: number;
   /** The index of the last durable snapshot, and of the snapshot in progress. */
   snapshotAt: number;
   takingAt: number | null;
@@ -266,6 +297,8 @@ export const newReplica = <Query>(): ReplicaState<Query> => ({
   forwarding: noForwarding(),
   weight: 0,
   snapshotWeight: 0,
+  snapshotBytes: 0,
+  appliedBytes: 0,
   snapshotAt: 0,
   takingAt: null,
   chunks: 0,
@@ -293,6 +326,7 @@ export const clientsOf = (waiting: Waiting): readonly number[] =>
 
 /** How much an entry counts towards the next snapshot. */
 export const weightOf = (entry: Entry): number => {
+  if (entry.kind === "decision") return Math.max(1, entry.ends.length);
   if (entry.kind !== "execute") return 1;
   let commands = 0;
   for (const { count } of entry.runs) commands += count;
@@ -372,6 +406,7 @@ export const statusOf = (
     divergedAt: hashes.divergedAt,
     spaceLow: s.isFull,
     leaderChanges: s.leaderChanges,
+    ...(s.mode?.version != null && { stateVersion: s.mode.version }),
     ...(s.repair && { repair: s.repair }),
     ...(role === "leader" && (s.isFull || s.space?.isMajorityLow === true) && { refusesWrites: true }),
     ...(isBehindForSpace(s) && { behindForSpace: true }),

@@ -1,5 +1,5 @@
 import type { NodeId } from "../../../model/index.ts";
-import type { End } from "../entry.ts";
+import type { CommandEnd, End } from "../entry.ts";
 import type { CommandFailure, QueryFailure } from "../outcome.ts";
 import type { Refused, ToClient } from "../service-messages.ts";
 import { takeGuest, withForwardOffer } from "./forwarding.ts";
@@ -13,16 +13,30 @@ export const reply = (s: Replica, io: ReplicaIO, client: number, message: ToClie
   if (guest !== undefined) io.forwards.send(guest.from, { kind: "reply", life: guest.life, id: guest.id, message });
 };
 
+/** Sends the outcomes of commands that arrived together. */
+export const replyEnds = (
+  s: Replica,
+  io: ReplicaIO,
+  { client, run: { session, first }, earlier }: Sent,
+  later: readonly CommandEnd<unknown>[],
+): void => {
+  const ends = earlier === undefined ? later : [...earlier, ...later];
+  reply(s, io, client, { kind: "executed", session, first: first - (earlier?.length ?? 0), ends });
+};
+
 /** Refuses commands that arrived together. */
 export const refuseRun = (
   s: Replica,
   io: ReplicaIO,
-  { client, run }: Sent,
+  sent: Sent,
   why: Refused<CommandFailure>,
   leader: NodeId | null,
 ): void => {
-  const { session, first, count } = run;
-  reply(s, io, client, { kind: "commands refused", session, first, count, why, leader });
+  const { session, first, count } = sent.run;
+  // The client retries either way, and then learns who leads.
+  const end = { kind: "refused", why: why === "not leader" ? "overloaded" : why } as const;
+  if (sent.earlier !== undefined) return replyEnds(s, io, sent, new Array<CommandEnd<unknown>>(count).fill(end));
+  reply(s, io, sent.client, { kind: "commands refused", session, first, count, why, leader });
 };
 
 export const refuseSession = (
@@ -56,16 +70,16 @@ export const refuseQueries = (
   leader: NodeId | null,
 ): void => reply(s, io, client, { kind: "queries refused", ids, why, leader });
 
-/** Answers all requests that waited for an entry, once that entry is applied. */
-export const answer = (s: Replica, io: ReplicaIO, waiting: Waiting, end: End<unknown>, commandsMax: number): void => {
-  if (end.kind === "refused") refuse(s, io, waiting, end.why, null);
-  else if (end.kind === "opened" && waiting.kind === "open")
-    reply(s, io, waiting.client, { kind: "opened", token: waiting.token, session: end.session, commandsMax });
-  else if (end.kind === "executed" && waiting.kind === "execute")
-    end.runs.forEach(({ ends }, at) => {
-      const { client, run } = waiting.sent[at]!;
-      reply(s, io, client, { kind: "executed", session: run.session, first: run.first, ends });
-    });
+/** Answers a request for a session, once its entry is applied. */
+export const answerOpen = (
+  s: Replica,
+  io: ReplicaIO,
+  { client, token }: Waiting & { readonly kind: "open" },
+  end: End<unknown>,
+  commandsMax: number,
+): void => {
+  if (end.kind === "refused") refuseSession(s, io, client, token, end.why, null);
+  else if (end.kind === "opened") reply(s, io, client, { kind: "opened", token, session: end.session, commandsMax });
 };
 
 /** Tells clients which replica is the leader. */

@@ -3,12 +3,14 @@ import type { Module } from "../../../model/index.ts";
 import type { Refusal } from "../../consensus/raft/index.ts";
 import { onAnswered, onBackPressure, onDue, onPart, resetWork, resumeAnswering } from "./answering.ts";
 import { backupRequests, onBackupRead } from "./backups.ts";
-import { onAppended, onApplied, onCommitted, proposeCommands, refuseWaiting } from "./commands.ts";
+import { onAppended, onApplied, onCommitted, proposeCommands } from "./commands.ts";
+import { onBaseFailed, onBaseSliced, onDecided, onMode } from "./deciding.ts";
 import { beginEpoch } from "./epochs.ts";
 import { onProgressDue, reportProgress } from "./feeds.ts";
 import { forwardingLimits, takeForwarded } from "./forwarding.ts";
 import { onLeadership } from "./leadership.ts";
 import { endApplied, endOperation, operate } from "./operations.ts";
+import { refuseWaiting } from "./proposals.ts";
 import { onReadReady, onReadRefused, requestReadIndex } from "./queries.ts";
 import { onForwardMessage, onLeft, receive } from "./receive.ts";
 import { checkSpace, hurry, onMeasured, watchSpace } from "./reclaiming.ts";
@@ -82,8 +84,12 @@ const machineHandlers = (settings: Settings): Handlers["machine"] => ({
     endApplied(s, io, index);
     countEntry(s, io, settings, index, entry);
   },
+  decided: (s, io, entry, delaysQueries) => onDecided(s, io, settings, entry, delaysQueries),
+  baseSliced: onBaseSliced,
+  baseFailed: onBaseFailed,
+  mode: (s, io, mode) => onMode(s, io, settings, mode),
   hashed: onHashed,
-  hashNow: reportStatus,
+  hashNow: (s, io, index, hash, size, alarm) => reportStatus(s, io, settings, index, hash, size, alarm),
   addresses: (_s, io, addresses) => io.up.addresses(addresses),
   due(s, _io, timeMs) {
     s.dueMs = timeMs;
@@ -121,10 +127,11 @@ export const serviceReplica = <Command, Answer, Query, Result>(
     ...options,
     rules: { ...replicaRules, ...options.rules },
   };
+  const { transactions } = settings;
   const replica: Module<ReplicaSpec<unknown, unknown, unknown, unknown>> = {
     name: "replica of a service",
     source: "Ongaro 2014, chapter 6",
-    marks,
+    marks: transactions === undefined ? marks : [...marks, "a decision that leaves commands out"],
     init: newReplica,
     disk: { files: hostFiles },
     start(s, io) {
@@ -177,7 +184,7 @@ export const serviceReplica = <Command, Answer, Query, Result>(
       peers: { deliver: onPeerHash },
       forwards: {
         opened(s, io, peer) {
-          io.forwards.send(peer, { kind: "ready" });
+          io.forwards.send(peer, { kind: "ready", ...(transactions && { version: transactions.version }) });
           onSpacePeer(s, io, peer);
         },
         ended(s, io, peer) {
@@ -195,6 +202,7 @@ export const serviceReplica = <Command, Answer, Query, Result>(
           countTime(s, io, settings);
         },
         slice: (_s, io) => io.machine.slice(),
+        base: (s, io) => io.machine.sliceBase!(s.timeMs),
         retrySnapshot: (s, io) => retrySnapshot(s, io, settings),
         space: (s, io) => checkSpace(s, io, settings),
         serve: resumeAnswering,

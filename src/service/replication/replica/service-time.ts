@@ -1,3 +1,4 @@
+import { onDecidingTick } from "./deciding.ts";
 import type { Replica, ReplicaIO, Settings } from "./replica-options.ts";
 import { isReserveSpent } from "./space.ts";
 
@@ -41,12 +42,18 @@ export const startCounting = (s: Replica, io: ReplicaIO, settings: Settings): vo
 /** Advances the service time by one interval, and logs it unless a recent entry already carries the time. */
 export const countTime = (s: Replica, io: ReplicaIO, settings: Settings): void => {
   if (s.role !== "leader") return;
-  if (isReserveSpent(s, io)) return setTimer(s, io, settings);
+  if (isReserveSpent(s, io)) {
+    onDecidingTick(s, io, settings, false);
+    return setTimer(s, io, settings);
+  }
   const intervalMs = Math.min(settings.passMs, dueIntervalMs(s));
   s.timeMs += s.stepMs;
   s.ledMs += s.stepMs;
   setTimer(s, io, settings);
-  if (s.timeMs - s.carriedMs < intervalMs && s.timeMs < s.dueMs) return;
+  // A frozen state holds its queries until an entry thaws it.
+  const isDue = s.timeMs - s.carriedMs >= intervalMs || s.timeMs >= s.dueMs || s.mode?.version === null;
+  const isLeftToDecision = onDecidingTick(s, io, settings, isDue);
+  if (!isDue) return;
   s.carriedMs = s.timeMs;
-  io.log.propose(++s.lastId, { kind: "pass", timeMs: s.timeMs });
+  if (!isLeftToDecision) io.log.propose(++s.lastId, { kind: "pass", timeMs: s.timeMs });
 };

@@ -41,10 +41,17 @@ export const takesCheckpoints = (s: Replica, io: ReplicaIO, { keepsFiles }: Sett
  */
 const bytesPerCommand = 1_024;
 
-const weightByBytes = (entry: Entry): number =>
-  entry.kind === "execute"
-    ? Math.floor(entry.runs.reduce((sum, { commands }) => sum + commands.length, 0) / bytesPerCommand)
-    : 0;
+const bytesOf = (entry: Entry): number => {
+  if (entry.kind === "decision") return entry.bytes;
+  return entry.kind === "execute" ? entry.runs.reduce((sum, { commands }) => sum + commands.length, 0) : 0;
+};
+
+/** Other snapshots copy the whole state, so they wait until the log is several times as large, and worth the trouble. */
+const logsPerSnapshot = 4;
+const appliedBytesMin = 16_777_216;
+
+const isLogLarge = ({ appliedBytes, snapshotBytes }: Replica): boolean =>
+  appliedBytes >= Math.max(appliedBytesMin, logsPerSnapshot * snapshotBytes);
 
 /**
  * Whether the disk has room for the rest of a snapshot, and for the unwritten file data that the snapshot waits for.
@@ -70,6 +77,7 @@ export const beginSnapshot = (s: Replica, io: ReplicaIO, settings: Settings, ind
   // More entries may be applied before the snapshot starts, so its first chunk corrects this index.
   s.takingAt = index;
   s.snapshotWeight = s.weight;
+  s.appliedBytes = 0;
   delete s.hasUnusedFiles;
   if (s.space !== undefined) {
     s.space.idleChecks = 0;
@@ -92,15 +100,24 @@ export const abandonSnapshot = (s: Replica, io: ReplicaIO): void => {
 
 /** Counts an applied entry, and starts a snapshot if one is due. */
 export const countEntry = (s: Replica, io: ReplicaIO, settings: Settings, index: number, entry: Entry): void => {
-  s.weight += Math.max(weightOf(entry), takesCheckpoints(s, io, settings) ? weightByBytes(entry) : 0);
-  const isDue = s.takingAt === null && s.weight - s.snapshotWeight >= snapshotInterval(s, settings.snapshotEvery);
-  if (isDue && maySnapshot(s, io, settings)) beginSnapshot(s, io, settings, index);
+  const isCheckpoint = takesCheckpoints(s, io, settings);
+  s.weight += Math.max(weightOf(entry), isCheckpoint ? Math.floor(bytesOf(entry) / bytesPerCommand) : 0);
+  if (!isCheckpoint) s.appliedBytes += bytesOf(entry);
+  const isDue = s.weight - s.snapshotWeight >= snapshotInterval(s, settings.snapshotEvery) || isLogLarge(s);
+  if (isDue && s.takingAt === null && maySnapshot(s, io, settings)) beginSnapshot(s, io, settings, index);
 };
 
 /** Starts a snapshot, unless one is in progress, the last one is up to date, or the disk has no room. */
 export const snapshotNow = (s: Replica, io: ReplicaIO, settings: Settings): void => {
   if (s.takingAt === null && s.applied > s.snapshotAt && maySnapshot(s, io, settings))
     beginSnapshot(s, io, settings, s.applied);
+};
+
+/** Starts a snapshot in place of one that is in progress or has failed. */
+export const snapshotAgain = (s: Replica, io: ReplicaIO, settings: Settings): void => {
+  if (s.takingAt !== null) abandonSnapshot(s, io);
+  delete s.snapshotRetry;
+  snapshotNow(s, io, settings);
 };
 
 const retryMsMin = 1_000;
@@ -133,10 +150,12 @@ export const prepareStop = (s: Replica, io: ReplicaIO, settings: Settings): void
 };
 
 /** Adds up the chunks of a snapshot that is being saved or restored, to estimate the size of the next snapshot. */
-const countChunk = ({ space }: Replica, number: number, chunk: SnapshotChunk, isLast: boolean): void => {
+const countChunk = (s: Replica, number: number, chunk: SnapshotChunk, isLast: boolean): void => {
+  const { space } = s;
+  s.snapshotBytes = (number === 0 ? 0 : s.snapshotBytes) + plainBytes(chunk);
   if (space === undefined) return;
   space.idleChecks = 0;
-  space.slicedBytes = (number === 0 ? 0 : space.slicedBytes) + plainBytes(chunk);
+  space.slicedBytes = s.snapshotBytes;
   const excessBytes = space.slicedBytes - space.snapshotBytes;
   space.misjudgedBytes = isLast ? 0 : space.misjudgedBytes + Math.max(0, excessBytes);
   space.snapshotBytes = isLast ? space.slicedBytes : Math.max(space.snapshotBytes, space.slicedBytes);
@@ -187,6 +206,7 @@ export const onSnapshotChunk = (
   delete s.snapshotRetry;
   // No snapshot may begin during the restore.
   s.snapshotWeight = s.weight;
+  s.appliedBytes = 0;
   countChunk(s, number, chunk, isLast);
   if (s.space !== undefined) s.space.isRestoring = true;
   if (chunk.kind === "service") s.timeline = chunk.timeline ?? null;

@@ -141,6 +141,12 @@ export const roomInLogs = ({ space }: Replica, io: ReplicaIO): number =>
 export const hasRoomForSession = (s: Replica, io: ReplicaIO): boolean =>
   s.space === undefined || !lacksSpace(s) || roomInLogs(s, io) > 0;
 
+/** Whether there is room for a decision, whose size says little about that of its commands. */
+export const hasRoomForDecision = (s: Replica, io: ReplicaIO, bytes: number): boolean => {
+  if (s.space === undefined) return true;
+  return bytes <= (lacksSpace(s) ? roomInLogs(s, io) : diskSpaceOf(io).freeBytes + roomForCommands(s, io));
+};
+
 /**
  * Whether the reserves have no room even for lease renewals. The service time then stops, as it does without a leader.
  */

@@ -1,8 +1,9 @@
 import type { NodeId } from "../../../model/index.ts";
 import { membersOf } from "../../consensus/raft/configuration.ts";
 import type { StateHash, StateSize } from "../state-machine.ts";
+import { strandedAlarm } from "./deciding.ts";
 import { type Difference, type HashReport, ownHash, peerHash } from "./hash-reports.ts";
-import type { Replica, ReplicaIO } from "./replica-options.ts";
+import type { Replica, ReplicaIO, Settings } from "./replica-options.ts";
 import { statusOf } from "./replica-state.ts";
 
 const reportDivergence = (io: ReplicaIO, { peer, index, own, peers }: Difference): void =>
@@ -30,8 +31,15 @@ const watchesOf = ({ schedule: { open, readers } }: Replica): number => {
 export const reportStatus = (
   s: Replica,
   io: ReplicaIO,
+  settings: Settings,
   hashedAt: number,
   { hash, fault }: StateHash,
   stateSize: StateSize | null = null,
   alarm: string | null = fault,
-): void => io.up.status({ ...statusOf(s, hashedAt, hash, alarm), stateSize, watches: watchesOf(s) });
+): void =>
+  io.up.status({
+    ...statusOf(s, hashedAt, hash, alarm ?? strandedAlarm(s, settings)),
+    stateSize,
+    watches: watchesOf(s),
+    ...(settings.transactions && { machineVersion: settings.transactions.version }),
+  });

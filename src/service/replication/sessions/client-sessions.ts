@@ -9,7 +9,9 @@ import { renewed } from "./renewed-map.ts";
 
 /** The cached outcome of an applied command. */
 export type Remembered<Answer> =
-  { readonly kind: "answer"; readonly answer: Answer } | { readonly kind: "machine failed" };
+  | { readonly kind: "answer"; readonly answer: Answer }
+  /** Only a transaction has an `error`. Its changes were undone. */
+  | { readonly kind: "machine failed"; readonly error?: string };
 
 /** A client's session. It is part of the replicated state. */
 export interface ClientSession<Answer> {

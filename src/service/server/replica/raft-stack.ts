@@ -6,6 +6,7 @@ import { etcdFeatures } from "../../replication/client-urls.ts";
 import { keepsFilesFeature } from "../../replication/entry.ts";
 import { featureOfStored, replicatedService, type ServiceOptions } from "../../replication/index.ts";
 import { logOptions } from "../../replication/log-options.ts";
+import { runsInTransactions, transactionsFeature } from "../../replication/transactions/decision.ts";
 import { keyValueMachine } from "../../store/index.ts";
 import { etcdUrlOf } from "../config/etcd-configuration.ts";
 import type { ReplicaObserver } from "../log/replica-observer.ts";
@@ -14,6 +15,7 @@ import { LeaseClock } from "./lease-clock.ts";
 import { memoryForState, memoryLimits } from "./quota-memory.ts";
 import type { AnyService, ReplicaServerOptions, ServedService } from "./replica-options.ts";
 import { reportingAccess } from "./stored-access.ts";
+import { supervisorOf } from "./supervisor.ts";
 import type { ReplicaPort } from "./waiting-replica.ts";
 import { watchedMachine } from "./watched-machine.ts";
 
@@ -42,7 +44,8 @@ const ownService = (
   const onError = (error: unknown): void => log.emit({ kind: "machine failed", error, untold: 0 });
   const isStore = machine.name === keyValueMachine().name;
   const watched = watchedMachine(machine, onError, isStore ? { answers: store, leases: new LeaseClock() } : undefined);
-  return replicatedService(watched, { ...options, replica: { ...options.replica, ...replica } });
+  const host = { isOneRelease: false, supervisor: isStore ? undefined : supervisorOf(log, onError) };
+  return replicatedService(watched, { ...options, replica: { ...options.replica, ...replica }, host });
 };
 
 /** A replica that agrees with the others by Raft. */
@@ -75,7 +78,7 @@ export const raftHostOptions = (
     storage: { residentBytesMax, ...storage },
     featureOf: featureOfStored,
     features: [
-      ...featureNames,
+      ...featureNames.filter((name) => name !== transactionsFeature || runsInTransactions(service.machine)),
       ...(keepsFiles ? [keepsFilesFeature] : []),
       ...(configuration.etcd ? etcdFeatures(etcdUrlOf(configuration)) : []),
     ],

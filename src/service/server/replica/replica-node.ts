@@ -189,6 +189,7 @@ export class ReplicaNode {
         ...this.#repairs.takeOptions(),
         isAlone: this.#options.raft?.isSurvivor === true || this.#members.isAlone,
         hasOneCompiler: service.hasOneCompiler === true,
+        machine: service.machine.name,
         onRewriting: (isRewriting) => this.#onRewriting(isRewriting),
         onFailing: () => this.detach(),
         onLocked: (files) => this.#members.saveTo(files),

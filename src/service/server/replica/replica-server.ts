@@ -5,6 +5,7 @@ import type { ReplicaStatus } from "../../replication/index.ts";
 import { keyValueMachine } from "../../store/index.ts";
 import { checkReplicaServer } from "../config/check-options.ts";
 import { checkEtcd, type ReplicaConfiguration } from "../config/replica-configuration.ts";
+import { checkDirectoryMachine } from "./check-directory-machine.ts";
 import { Repairs } from "./repairs.ts";
 import type { ReplicaEvent } from "./replica-event.ts";
 import type { ReplicaServerOptions } from "./replica-options.ts";
@@ -59,6 +60,7 @@ export class ReplicaServer implements AsyncDisposable {
     const { configuration, service, signal } = options;
     checkEtcd(configuration, service.machine.name === keyValueMachine().name);
     signal?.throwIfAborted();
+    await checkDirectoryMachine(options);
     const server = new ReplicaServer({ ...options, service: await checkSharedInit(options) });
     await server.#startIncarnation().catch((error: unknown) => {
       server.#reportFatalDamage(error);

@@ -11,6 +11,7 @@ import { copyInitial } from "../../../model/plain/copy-initial.ts";
 import { BackupError } from "../../client/backup/backup-error.ts";
 import { beginCheckpoint, nextCheckpointChunk } from "../../replication/apply/checkpoints.ts";
 import { diskPollMs } from "../../replication/apply/hosted-files.ts";
+import { never } from "../../replication/apply/machine-timers.ts";
 import {
   addChunk,
   beginRestore,
@@ -21,6 +22,8 @@ import {
 import { tableOf, volumeOf } from "../../replication/files/file-table.ts";
 import { type SnapshotChunk, slicingOf } from "../../replication/index.ts";
 import { initialStateOf, type StateSize, sizeOrNull } from "../../replication/state-machine.ts";
+import { runsInTransactions } from "../../replication/transactions/decision.ts";
+import { Transaction } from "../../replication/transactions/transaction.ts";
 import type { ServedService } from "./replica-options.ts";
 
 /** Can't collide with the folders of a running replica, whose names begin with a digit. */
@@ -59,6 +62,29 @@ const blamingMachine = <T>({ machine, checkStore }: RestoreTarget, run: () => T)
   }
 };
 
+type Incoming = IncomingSnapshot<unknown, unknown>;
+
+/**
+ * Gives a state the form in which this state machine runs it. With transactions, the state keeps its version until it is
+ * migrated. Any other state machine gets the state of a transaction as the only chunk of a snapshot.
+ */
+const adopted = (state: Incoming, machine: ServedService["machine"], empty: unknown, index: number): Incoming => {
+  const { transactions, handles: _, ...rest } = state;
+  const { version } = state;
+  if (runsInTransactions(machine))
+    return { ...rest, transactions: transactions ?? { serial: index, version, dueMs: never } };
+  if (transactions === undefined) return state;
+  const converted = { ...rest, data: empty };
+  addChunk(converted, { kind: "machine", chunk: state.data }, slicingOf(machine));
+  return converted;
+};
+
+const sizeOf = ({ data, transactions }: Incoming, machine: ServedService["machine"]): StateSize | null => {
+  if (transactions === undefined) return sizeOrNull(machine, data);
+  if (machine.size === undefined || transactions.version !== machine.version) return null;
+  return Transaction.run(data, undefined, (transaction) => sizeOrNull(machine, transaction.lend()));
+};
+
 export const restoreState = async (
   target: RestoreTarget,
   index: number,
@@ -70,18 +96,20 @@ export const restoreState = async (
   const machine = onVolume ?? target.machine;
   const portable = slicingOf(machine);
   const hasRoom = (): boolean => !store.isBacklogged;
-  let state: IncomingSnapshot<unknown, unknown> | undefined;
+  const empty = blamingMachine(target, () => copyInitial(initialStateOf(machine)));
+  let incoming: Incoming | undefined;
   for await (const chunk of chunks) {
     blamingMachine(target, () => {
-      if (chunk.kind === "service") state = beginRestore(chunk, machine, copyInitial(initialStateOf(machine)));
-      else addChunk(state!, chunk, portable);
+      if (chunk.kind === "service") incoming = beginRestore(chunk, machine, empty);
+      else addChunk(incoming!, chunk, portable);
     });
     await awaitStore(target, hasRoom);
   }
-  const size = sizeOrNull(machine, state!.data);
+  const state = blamingMachine(target, () => adopted(incoming!, machine, empty, index));
+  const size = sizeOf(state, machine);
   const slicing = onVolume?.checkpointing ?? portable;
   // Drop the snapshot's URLs and addresses: the configuration files say where the members are now.
-  const { urls: _, ...kept } = state!;
+  const { urls: _, ...kept } = state;
   const view = blamingMachine(target, () => takeSnapshot({ ...kept, addresses: new Map() }, index, slicing));
   const checkpoint = beginCheckpoint(table);
   const taking = { ...view, ...(onVolume && { checkpoint }) };
@@ -97,5 +125,5 @@ export const restoreState = async (
   await awaitStore(target, () => store.synced >= sync);
   const files = onVolume && { folder, lastFile: table.lastFile, heads: [...checkpoint.heads.values()] };
   const counted = size?.counts?.["revision"] ?? 0;
-  return { files, revision: Math.max(state!.timeline?.floor ?? 0, Number.isSafeInteger(counted) ? counted : 0), size };
+  return { files, revision: Math.max(state.timeline?.floor ?? 0, Number.isSafeInteger(counted) ? counted : 0), size };
 };

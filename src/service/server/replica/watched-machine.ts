@@ -37,10 +37,7 @@ const watchedAccess = (access: Access, answers: AnswerListener): Access => ({
   },
 });
 
-/**
- * Wraps a state machine to report its errors. The replicated answer is only "machine failed", since the text of an
- * error depends on the JavaScript engine. But the author of the state machine needs that text.
- */
+/** Wraps a state machine to report its errors. A client gets at most an error's message, but the author needs more. */
 export const watchedMachine = (
   machine: AnyMachine,
   report: (error: unknown) => void,
@@ -48,10 +45,7 @@ export const watchedMachine = (
 ): AnyMachine => {
   const reported = <T>(call: () => T): T => {
     try {
-      const value = call();
-      // An async function throws by a rejection, which would end the process if it had no handler.
-      if (value instanceof Promise) value.catch(report);
-      return value;
+      return call();
     } catch (error) {
       // The host reports damage to its files, and may repair it.
       if (!(error instanceof LogCorruptError)) report(error);

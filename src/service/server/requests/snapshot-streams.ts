@@ -106,7 +106,7 @@ export class SnapshotStreams {
       return [...step.chunks.flatMap((chunk) => writer.add(chunk)), ...(step.isLast ? writer.end() : [])];
     const { index, machine, version, size } = step;
     const numbers = { entries: size?.entries, bytes: size?.bytes, revision: size?.counts?.["revision"] };
-    return writer.begin({
+    const header = {
       ...this.#replica.identity,
       release: packageVersion,
       savedAt: new Date().toISOString(),
@@ -114,7 +114,8 @@ export class SnapshotStreams {
       machine,
       version,
       ...Object.fromEntries(Object.entries(numbers).filter(([, value]) => typeof value === "number")),
-    });
+    };
+    return writer.begin(header, step.hasChanges);
   }
 
   #schedule(connection: number, stream: Stream): void {

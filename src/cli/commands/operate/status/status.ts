@@ -101,6 +101,10 @@ const rowOf = (id: NodeId, endpoint: string, report: ReplicaReport | null, start
   ...(report?.stateFault == null ? {} : { stateFault: report.stateFault }),
   version: report?.version ?? null,
   stateSize: report?.stateSize ?? null,
+  ...(report?.machineVersion !== undefined && {
+    machineVersion: report.machineVersion,
+    stateVersion: report.stateVersion ?? null,
+  }),
   spaceLow: report?.spaceLow ?? null,
   repair: report?.repair ?? null,
   damageFound: report?.damageFound ?? null,
@@ -143,6 +147,25 @@ const versionText = (replicas: readonly Row[]): string | null => {
   return parts.length === 0 ? null : `version ${parts.join(", ")}`;
 };
 
+/** Only for a state machine that can run in transactions. */
+const transactionsText = (replicas: readonly Row[]): string | null => {
+  const able = replicas.filter(({ machineVersion }) => machineVersion !== undefined);
+  const versions = able.flatMap(({ stateVersion }) => stateVersion ?? []);
+  if (able.length === 0) return null;
+  if (versions.length === 0) return "commands are not transactions yet: that begins when all members run this release";
+  const version = Math.max(...versions);
+  const others = Map.groupBy(able, ({ machineVersion }) => machineVersion);
+  others.delete(version);
+  const notes = [...others].map(
+    ([other, rows]) =>
+      `, ${other} in the code of ${listed(
+        "replica",
+        rows.map(({ id }) => id),
+      )}`,
+  );
+  return `commands are transactions; version ${version} of the state${notes.join("")}`;
+};
+
 const printTable = (cluster: string, leading: ReplicaReport | null, replicas: readonly Row[]): void => {
   const leader = leading?.member ?? null;
   const learners = leading?.configuration.learners ?? [];
@@ -163,7 +186,9 @@ const printTable = (cluster: string, leading: ReplicaReport | null, replicas: re
       .trimEnd();
   print(`${paint(cluster, "bold")}: ${leader === null ? "no leader" : `replica ${leader} leads`}\n\n`);
   print(`${paint(lineOf(head), "dim")}\n${rows.map(lineOf).join("\n")}\n`);
-  const summary = [sizeText(leader, replicas), versionText(replicas)].filter((line) => line !== null);
+  const summary = [sizeText(leader, replicas), versionText(replicas), transactionsText(replicas)].filter(
+    (line) => line !== null,
+  );
   if (summary.length > 0) print(`\n${summary.map((line) => wrapText(line, width)).join("\n")}\n`);
   for (const { id, divergedAt } of replicas)
     if (divergedAt !== undefined)

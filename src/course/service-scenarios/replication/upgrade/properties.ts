@@ -141,7 +141,7 @@ const sameAfterRestoring: Comparison = (old, next, step, queries) => {
  * Checks that an entry has the same outcome at every replica. For the statistics, the property counts as checked when
  * both an old and a new replica have applied the entry.
  */
-const sameOutcomes = (): AnyProperty =>
+export const sameOutcomes = (): AnyProperty =>
   property<Map<number, { readonly end: End<unknown>; readonly isOld: boolean; readonly event: EventId }>>({
     id: "UPG3",
     name: "Old and new replicas agree",

@@ -1,4 +1,5 @@
 import { describe, type ErasedModule, equal } from "../../../../model/index.ts";
+import { runsInTransactions } from "../../../../service/replication/transactions/decision.ts";
 import { notTriedIn } from "../../../../tools/checkers/index.ts";
 import {
   type AnyScenario,
@@ -10,7 +11,7 @@ import {
   UsageError,
 } from "../../../../tools/simulator/index.ts";
 import type { UnknownMachine } from "../log-steps.ts";
-import { upgradeProperties } from "./properties.ts";
+import { sameOutcomes, upgradeProperties } from "./properties.ts";
 import { switchingModule } from "./switching-module.ts";
 import { upgradingHost } from "./upgrading-host.ts";
 
@@ -31,11 +32,11 @@ interface Version {
   readonly notTried: string | undefined;
 }
 
-const versionOf = (scenario: AnyScenario, which: string): Version => {
+const versionOf = (scenario: AnyScenario, which: string, lacksTransactions: boolean): Version => {
   const seen = new Map<string, unknown>();
   const keep = (name: string) => (value: unknown) => seen.set(name, value).get(name);
   const rules = { machine: keep("machine"), host: keep("host"), replica: keep("replica"), limits: keep("limits") };
-  const { setup } = prepare(scenario, {}, {}, { rules });
+  const { setup } = prepare(scenario, {}, {}, { rules: { ...rules, lacksTransactions } });
   if (seen.size < Object.keys(rules).length)
     throw new UsageError(
       `the ${which} scenario, ${scenario.id}, has no replicated state machine: make it with replicate(machine).scenario({ … })`,
@@ -62,7 +63,11 @@ const checkVersions = (old: Version, next: Version): void => {
     );
   if (old.machine.onVolume !== undefined && next.machine.onVolume === undefined)
     throw new UsageError(`"${name}" no longer has files, so it could not read its checkpoints: keep withFiles`);
-  if (!equal(old.limits, next.limits))
+  if (runsInTransactions(old.machine) && !runsInTransactions(next.machine))
+    throw new UsageError(
+      `"${name}" has gained slicing, parts, polling, access or files, so its replicas would refuse their directories: move the data with a snapshot instead`,
+    );
+  if (!runsInTransactions(old.machine) && !equal(old.limits, next.limits))
     throw new UsageError(
       `the limits of "${name}" change from ${describe(old.limits)} to ${describe(next.limits)}, so its log could replay to another state: keep them`,
     );
@@ -96,12 +101,19 @@ const rolling = (setup: Setup, replicas: number): Setup => {
  * @throws UsageError.
  */
 export const upgradeScenario = (from: AnyScenario, to: AnyScenario): AnyScenario => {
-  const old = versionOf(from, "old");
-  const next = versionOf(to, "new");
+  const old = versionOf(from, "old", false);
+  const hasTransactions = runsInTransactions(old.machine);
+  const next = versionOf(to, "new", !hasTransactions);
   checkVersions(old, next);
   const gainsFiles = old.machine.onVolume === undefined && next.machine.onVolume !== undefined;
+  const migrates = next.machine.migrate !== undefined && next.machine.version > old.machine.version;
   const notTried = notTriedIn([
-    next.notTried,
+    migrates ? "a replica that stays down, because a migration waits for all" : undefined,
+    next.notTried
+      ?.split("; ")
+      .filter((part) => !part.startsWith("migrate"))
+      .join("; ") || undefined,
+    hasTransactions ? "linearizability, because either version may rightly answer a call" : undefined,
     gainsFiles ? "checkpoints, because new files stay in memory" : undefined,
   ]);
   const base = from as unknown as Scenario;
@@ -123,11 +135,12 @@ export const upgradeScenario = (from: AnyScenario, to: AnyScenario): AnyScenario
         },
         settings,
       );
-      // SMR4 would read the states and snapshots of new replicas with the old code.
-      const kept = setup.properties.filter(({ id }) => id !== "SMR4");
-      const properties = [...upgradeProperties(old.machine, next.machine), ...kept];
+      // SMR4 would read the snapshots of new replicas with the old code, unless transactions have made them.
+      const kept = setup.properties.filter(({ id }) => id !== (hasTransactions ? "LIN" : "SMR4"));
+      const added = hasTransactions ? [sameOutcomes()] : upgradeProperties(old.machine, next.machine);
+      const properties = [...added, ...kept];
       return rolling(
-        { ...setup, properties, ...(notTried !== undefined && { notTried }) },
+        { ...setup, properties, ...(migrates && { f: 0 }), ...(notTried !== undefined && { notTried }) },
         Number(parameters["replicas"]),
       );
     },

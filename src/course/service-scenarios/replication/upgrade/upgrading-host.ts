@@ -14,8 +14,15 @@ export const upgradingHost = (from: ErasedModule, to: ErasedModule, versionFrom:
     s.isUpgraded = true;
     io.note("runs the new version");
   };
+  const isRefused = ({
+    version,
+    transactions,
+  }: {
+    readonly version: number;
+    readonly transactions?: unknown;
+  }): boolean => version > versionFrom && transactions === undefined;
   const isNewer = ({ incoming }: Upgrading, chunk: SnapshotChunk): boolean =>
-    (chunk.kind === "service" ? chunk : incoming!).version > versionFrom;
+    isRefused(chunk.kind === "service" ? chunk : incoming!);
   const switching = switchingModule(from, to, (s) => (s as Upgrading).isUpgraded);
   const restoring =
     (name: string, chunkPosition: number) =>
