@@ -53,6 +53,7 @@ const sections = [
       "coordination",
       "writing-a-service",
       "embedding",
+      "advanced-machines",
       "testing",
       "etcd",
       "access",

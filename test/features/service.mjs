@@ -201,6 +201,11 @@ export const service = {
       "src/course/service-scenarios/replication/checked-machine.slow.test.ts: is a violation (0)",
     ],
   },
+  "custom state machines: transactions": {
+    sources: ["src/service/replication/transactions/", "src/service/server/replica/promise-guard.ts"],
+    works: "src/course/service-scenarios/replication/transactions.slow.test.ts",
+    refuses: "test/e2e/service/machine-faults.slow.test.ts: with transactions",
+  },
   "host names": {
     sources: ["src/service/host/names/"],
     works: "test/e2e/service/names.slow.test.ts: names resolve as the system resolves them",

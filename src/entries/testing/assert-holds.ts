@@ -29,6 +29,7 @@ import { strictly, warningsOf } from "../../tools/reports/warnings.ts";
 import type { RunTask } from "../../tools/searches/search-task.ts";
 import { type AnyScenario, prepare, UsageError } from "../../tools/simulator/index.ts";
 import { searchInWorker } from "../../tools/workers/search-in-worker.ts";
+import { lendGlobals } from "../../tools/workers/tasks/lend-globals.ts";
 
 /** Options of `assertHolds`. None depends on time, so the result is the same on every machine. */
 export interface AssertHoldsOptions {
@@ -123,6 +124,7 @@ const assertScenario = (scenario: AnyScenario, options: AssertHoldsOptions): rea
   checkFields("assertHolds: the scenario", scenario, { id: aText, setup: aFunction }, example);
   checkOptions(options, example);
   const { runs = 100, seed = 1, parameters, model, file = "FILE.ts" } = options;
+  lendGlobals();
   const prepared = prepare(scenario, parameters, model);
   const { id, title } = prepared.scenario;
   if (prepared.setup.properties.length === 0)

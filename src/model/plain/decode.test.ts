@@ -71,7 +71,7 @@ const malformed: readonly (readonly [string, readonly number[], string])[] = [
   ["a varint without end", [1, 0x04, ...many(1_000, 0x80), 1], "a number beyond 2^53-1"],
   ["a negative number that is not safe", [1, 0x05, ...many(7, 0xff), 0x0f], "beyond -(2^53-1)"],
   ["NaN", [1, 0x06, 0, 0, 0, 0, 0, 0, 0xf8, 0x7f], "NaN is not plain data"],
-  ["-0", [1, 0x06, 0, 0, 0, 0, 0, 0, 0, 0x80], "-0 is not plain data"],
+  ["-0 in a Set", [1, 0x0d, 1, 0x06, 0, 0, 0, 0, 0, 0, 0, 0x80], "-0 as a key of a Map or an item of a Set"],
   ["Infinity", [1, 0x06, 0, 0, 0, 0, 0, 0, 0xf0, 0x7f], "Infinity is not plain data"],
   ["1 as a fraction", [1, 0x06, 0, 0, 0, 0, 0, 0, 0xf0, 0x3f], "a whole number written as a fraction"],
   ["half a fraction", [1, 0x06, 0, 0], "a length of 8 with 2 bytes left"],

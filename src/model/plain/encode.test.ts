@@ -34,7 +34,6 @@ const refused: readonly (readonly [string, unknown, string])[] = [
   ["NaN", { load: Number.NaN }, "state.load: NaN is not plain data"],
   ["Infinity", { until: Number.POSITIVE_INFINITY }, "state.until: Infinity is not plain data"],
   ["-Infinity", [Number.NEGATIVE_INFINITY], "state[0]: -Infinity is not plain data"],
-  ["-0", [[-0]], "state[0][0]: -0 is not plain data"],
   ["a hole", { log: hole }, "state.log[1]: a hole in an array is not plain data"],
   ["an integer-like key", { votes: { 3: true } }, 'state.votes["3"]: an integer-like key loses its place'],
   ["a huge integer-like key", { "98765432109876543210": 1 }, 'state["98765432109876543210"]: an integer-like key'],

@@ -23,7 +23,7 @@ const text = fc.oneof(
     .array(fc.integer({ min: 0xd7f0, max: 0xe010 }), { maxLength: 8, size: "max" })
     .map((units) => String.fromCharCode(...units)),
 );
-const finite = fc.double({ noNaN: true, noDefaultInfinity: true }).filter((value) => !Object.is(value, -0));
+const finite = fc.double({ noNaN: true, noDefaultInfinity: true });
 const scalar: fc.Arbitrary<Plain> = fc.oneof(
   fc.constantFrom(undefined, null, true, false),
   fc.integer(),

@@ -2,7 +2,7 @@ import { decodeWithin } from "../../model/index.ts";
 import type { Principal } from "./access-control.ts";
 import { type ClientUrls, clientUrlsFeature } from "./client-urls.ts";
 import type { CommandFailure } from "./outcome.ts";
-import type { Remembered } from "./sessions/client-sessions.ts";
+import type { CommandEnd } from "./sessions/client-sessions.ts";
 import { type Epoch, epochsFeature, type Timeline } from "./timeline.ts";
 import { type BaseSlice, type Decision, transactionsFeature } from "./transactions/decision.ts";
 
@@ -149,8 +149,7 @@ export const floorOfStored = (value: unknown): number => {
   return (command?.kind === "epoch" ? command.restore : chunk?.timeline)?.floor ?? 0;
 };
 
-/** The outcome of one copy of a command: the result that the session caches, or a final rejection of this copy. */
-export type CommandEnd<Answer> = Remembered<Answer> | { readonly kind: "refused"; readonly why: CommandFailure };
+export type { CommandEnd };
 
 /** The outcomes of the commands of a run, in order. */
 export interface RunEnd<Answer> {

@@ -2,6 +2,7 @@ import { expect, it } from "vitest";
 import { ServiceConnection } from "../../../src/service/client/index.ts";
 import { replicatedService } from "../../../src/service/replication/index.ts";
 import type { AnyService, ReplicaEvent } from "../../../src/service/server/index.ts";
+import { executedByAll } from "../../support/executed.ts";
 import { quorateHere } from "../cli/command.ts";
 import { eventually } from "../processes/replica-processes.ts";
 import { LocalReplicas } from "./local-replicas.ts";
@@ -19,7 +20,7 @@ it("a nondeterministic state machine raises the divergence alarm, as an event an
   };
   const alarms: (ReplicaEvent & { readonly kind: "diverged" })[] = [];
   await using replicas = await LocalReplicas.start({
-    service: replicatedService(machine) as AnyService,
+    service: replicatedService(executedByAll(machine)) as AnyService,
     onEvent: (event) => void (event.kind === "diverged" && alarms.push(event)),
   });
   const { clusterFile } = replicas.cluster;

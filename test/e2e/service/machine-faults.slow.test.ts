@@ -16,6 +16,7 @@ import { readReplicaConfiguration } from "../../../src/service/server/index.ts";
 import { logText } from "../../../src/service/server/replica/event-text.ts";
 import { keyValueMachine } from "../../../src/service/store/index.ts";
 import { fillingFiles } from "../../chaos/harness/filling-files.ts";
+import { executedByAll } from "../../support/executed.ts";
 import { until } from "../../support/until.ts";
 import { quorateHere } from "../cli/command.ts";
 import { faultyMachine as untyped } from "./faulty-machine.mjs";
@@ -24,7 +25,8 @@ import { LocalReplicas } from "./local-replicas.ts";
 type State = { count: number; value: number; holds?: Map<number, number> };
 type Machine = StateMachine<State, string, number, null, unknown>;
 
-const faultyMachine = untyped as unknown as Machine;
+const inTransactions = untyped as unknown as Machine;
+const faultyMachine = executedByAll(inTransactions);
 
 const start = async (machine: Machine, { replicas = 1, ...more }: Parameters<typeof LocalReplicas.start>[0] = {}) => {
   const lines: (string | null)[] = [];
@@ -263,6 +265,48 @@ describe.concurrent("timers that fail", () => {
     await until(() => ["in apply", "in passTime"].every((text) => cluster.lines.join().includes(text)));
     expect(cluster.status().stateFault).toContain("must not be async");
     expect(await idleEntries(cluster)).toBeLessThan(3);
+  });
+});
+
+describe.concurrent("with transactions", () => {
+  it.for(["NaN", "Date", "an integer key", "a sparse array", "a revoked proxy"])(
+    "a command that stores %s has no effect, and raises no alarm",
+    async (value) => {
+      await using cluster = await start(inTransactions);
+      await expect(cluster.client.execute(value)).rejects.toMatchObject({ why: "machine failed", happened: "no" });
+      expect(await cluster.client.execute("count")).toBe(1);
+      expect(cluster.status().stateFault).toBeNull();
+    },
+  );
+
+  it("a passTime that throws has no effect, raises the alarm at all replicas, and causes no entries", async () => {
+    await using cluster = await start(inTransactions, { replicas: 3 });
+    await cluster.client.execute("deadline");
+    for (const id of [0, 1, 2]) expect(await until(() => cluster.status(id).stateFault)).toContain("fails in passTime");
+    expect(await idleEntries(cluster)).toBeLessThan(3);
+    await cluster.client.execute("repair");
+    await cluster.send(1);
+    expect(await cluster.client.query(null)).toEqual({ count: 3, failures: 0 });
+    for (const id of [0, 1, 2]) await until(() => cluster.status(id).stateFault === null);
+  });
+
+  it("an initial state that is not plain data raises the alarm, and transactions begin after its repair", async () => {
+    const init = () => ({ ...inTransactions.init(), value: Number.NaN });
+    await using cluster = await start({ ...inTransactions, init }, { replicas: 3 });
+    await cluster.send(2);
+    expect(cluster.status()).not.toHaveProperty("stateVersion");
+    expect(await until(() => cluster.status().stateFault)).toContain("state.value: NaN");
+    await cluster.client.execute("repair");
+    for (const id of [0, 1, 2]) await until(() => cluster.status(id).stateVersion === 1 && cluster.status(id).snapshot);
+    expect(await cluster.client.execute("count")).toBe(4);
+  });
+
+  it("the deepest answer fits into the log and its messages", async () => {
+    const apply = (_state: State, depth: string) =>
+      Array.from({ length: Number(depth) }).reduce((next) => ({ next }), null) as number;
+    await using cluster = await start({ ...inTransactions, apply }, { replicas: 3 });
+    await expect(cluster.client.execute("91")).rejects.toMatchObject({ happened: "no" });
+    await until(async () => (await cluster.client.execute("90")) && cluster.status().snapshot > 0);
   });
 });
 

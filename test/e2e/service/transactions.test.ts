@@ -1,15 +1,16 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect, it } from "vitest";
-import { testCluster } from "../../../src/entries/testing.ts";
+import { type TestCluster, testCluster } from "../../../src/entries/testing.ts";
+import type { Loose } from "../../support/loose.ts";
 import { until } from "../../support/until.ts";
 
-const notify = async (user: any): Promise<void> => {
+const notify = async (user: Loose): Promise<void> => {
   await sleep(1);
   user.credit = -1;
   void Promise.reject(new Error("no mail server"));
 };
 
-const commands: Record<string, (state: any, argument: any) => unknown> = {
+const commands: Record<string, (state: Loose, argument: Loose) => unknown> = {
   join({ byId, byMail }, mail) {
     const user = { id: crypto.randomUUID(), mail, credit: 0, since: Date.now() + Math.random() };
     byId.set(user.id, user);
@@ -29,12 +30,12 @@ const commands: Record<string, (state: any, argument: any) => unknown> = {
 const users = {
   name: "users",
   version: 1,
-  init: (): any => ({ byId: new Map(), byMail: new Map() }),
-  apply: (state: any, [name, argument]: [string, unknown]): any => commands[name]!(state, argument),
-  query: ({ byMail }: any, mail: string): any => byMail.get(mail),
+  init: (): Loose => ({ byId: new Map(), byMail: new Map() }),
+  apply: (state: Loose, [name, argument]: [string, unknown]): Loose => commands[name]!(state, argument),
+  query: ({ byMail }: Loose, mail: string): Loose => byMail.get(mail),
 };
 
-const restartAll = async (cluster: Awaited<ReturnType<typeof testCluster>>, machine: typeof users): Promise<void> => {
+const restartAll = async (cluster: TestCluster<AsyncDisposable>, machine: typeof users): Promise<void> => {
   for (const id of cluster.ids) await cluster.stop(id);
   await Promise.all(cluster.ids.map((id) => cluster.restart(id, machine)));
 };
@@ -43,7 +44,7 @@ it.each([5, 1_000])("what was acknowledged outlives new code, with a snapshot ev
   await using cluster = await testCluster(users, { snapshotEvery: every });
   const ann = await cluster.client.execute(["join", "ann"]);
   for (let count = 0; count < 12; count++) await cluster.client.execute(["pay", ann.id]);
-  const apply = ({ byId }: any) => (byId.get(ann.id).credit += 100);
+  const apply = ({ byId }: Loose) => (byId.get(ann.id).credit += 100);
   await restartAll(cluster, { ...users, init: () => ({ byId: new Map([[1, 1]]) }), apply });
   expect(await cluster.client.query("ann")).toEqual({ ...ann, credit: 12 });
   expect(await cluster.client.execute(["pay", ann.id])).toBe(112);
@@ -94,17 +95,17 @@ it("a query can't change the state, not even for the next query of its batch", a
 const counter = {
   name: "counter",
   version: 1,
-  init: (): any => new Map([["count", 0]]),
-  apply: (state: any) => state.set("count", state.get("count") + 1).get("count"),
-  query: (state: any, _query: null) => state.get("count"),
+  init: (): Loose => new Map([["count", 0]]),
+  apply: (state: Loose) => state.set("count", state.get("count") + 1).get("count"),
+  query: (state: Loose, _query: null) => state.get("count"),
 };
 const counterInObject = {
   name: "counter",
   version: 2,
-  init: (): any => ({ count: 0, from: [] }),
-  migrate: (state: any, from: number) => ({ count: state.get("count"), from: [from] }),
-  apply: (state: any) => ++state.count,
-  query: (state: any, _query: null) => state.count,
+  init: (): Loose => ({ count: 0, from: [] }),
+  migrate: (state: Loose, from: number) => ({ count: state.get("count"), from: [from] }),
+  apply: (state: Loose) => ++state.count,
+  query: (state: Loose, _query: null) => state.count,
 };
 
 it("a state migrates once all replicas run the new version, while a client writes and follows", async () => {
@@ -129,7 +130,7 @@ it("a state migrates once all replicas run the new version, while a client write
 it("a migration that fails leaves the state to the old version", async () => {
   await using cluster = await testCluster(counter, { replicas: 1 });
   await cluster.client.execute(null as never);
-  await cluster.restart(0, { ...counterInObject, migrate: (state: any) => state.set("count", 99).keys().toArray() });
+  await cluster.restart(0, { ...counterInObject, migrate: (state: Loose) => state.set("count", 99).keys().toArray() });
   await until(
     () => cluster.status(0)!.stateFault?.includes("fails in migrate: it returns a value of another") === true,
   );
@@ -142,9 +143,9 @@ it("a replica refuses a directory of another state machine, or of one that can't
   await cluster.client.execute(null as never);
   await expect(cluster.restart(0, users)).rejects.toThrow('belongs to the state machine "counter"');
   const slicing = {
-    view: (state: any) => state,
+    view: (state: Loose) => state,
     slice: () => ({ chunk: 0, next: null }),
-    restore: (state: any) => state,
+    restore: (state: Loose) => state,
   };
   await expect(cluster.restart(0, { ...counter, slicing })).rejects.toThrow("quorate snapshot save");
   await cluster.restart(0, counter);

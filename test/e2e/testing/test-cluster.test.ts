@@ -4,11 +4,12 @@ import { promisify } from "node:util";
 import { replicate } from "quorate";
 import { testCluster } from "quorate/testing";
 import { describe, expect, expectTypeOf, it } from "vitest";
+import { executedByAll } from "../../support/executed.ts";
 import { until } from "../../support/until.ts";
 
 const counter = (version: number, factor = 1) =>
   replicate(
-    {
+    executedByAll({
       name: "counter",
       version,
       init: () => ({ count: 0 }),
@@ -17,7 +18,7 @@ const counter = (version: number, factor = 1) =>
         return state.count;
       },
       query: ({ count }, _query: null) => count,
-    },
+    }),
     { hashEvery: 4 },
   );
 

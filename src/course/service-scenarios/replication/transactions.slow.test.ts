@@ -1,4 +1,5 @@
 import { expect, it } from "vitest";
+import type { Loose } from "../../../../test/support/loose.ts";
 import { firstSeed } from "../../../../test/support/scale.ts";
 import { assertHolds } from "../../../entries/testing.ts";
 import type { StateMachine } from "../../../service/replication/state-machine.ts";
@@ -9,7 +10,7 @@ import { upgradeScenario } from "./upgrade/upgrade.scenario.ts";
 type Command = { readonly kind: string; readonly name: string; readonly unique: string };
 
 /** Makes the mistakes that transactions must render harmless. */
-const usersWith = (step: number): StateMachine<any, Command, unknown, string, unknown> => ({
+const usersWith = (step: number): StateMachine<Loose, Command, unknown, string, unknown> => ({
   name: "users",
   version: 1,
   init: () => ({ byName: new Map(), all: [], startedMs: Date.now() }),
@@ -21,12 +22,12 @@ const usersWith = (step: number): StateMachine<any, Command, unknown, string, un
     if (kind === "throw") throw new Error("halfway");
     return [user.id, user.credit, new Date().toISOString()];
   },
-  query: ({ all }, name) => all.reverse().find((user: any) => user.name === name) ?? null,
+  query: ({ all }, name) => all.reverse().find((user: Loose) => user.name === name) ?? null,
   passTime(state, timeMs) {
     for (const [name, { untilMs }] of state.byName) if (untilMs <= timeMs) state.byName.delete(name);
-    state.all = state.all.filter(({ untilMs }: any) => untilMs > timeMs);
+    state.all = state.all.filter(({ untilMs }: Loose) => untilMs > timeMs);
   },
-  dueMs: ({ all }) => Math.min(...all.map(({ untilMs }: any) => untilMs)),
+  dueMs: ({ all }) => Math.min(...all.map(({ untilMs }: Loose) => untilMs)),
 });
 
 const scenarioOf = (machine: ReturnType<typeof usersWith>, more: Partial<ServiceScenario<Command, string>> = {}) =>
@@ -61,7 +62,7 @@ it("an edit of the code is harmless in a rolling upgrade", async () => {
 
 it("a migration in a rolling upgrade runs once, and no code meets a state of another form", async () => {
   const old = usersWith(1);
-  const inner = (state: any) => state.inner;
+  const inner = (state: Loose) => state.inner;
   const next: typeof old = {
     name: old.name,
     version: 2,

@@ -58,7 +58,7 @@ it("detects every cut, bytes after the end, and records that are swapped or miss
 });
 
 it("refuses a newer format and an incomplete header, and ignores unknown fields", async () => {
-  expect((await read(...recordsOf({ format: 2 }))).error).toMatch(/format 2, which a newer release wrote/);
+  expect((await read(...recordsOf({ format: 3 }))).error).toMatch(/format 3, which a newer release wrote/);
   expect((await read(...recordsOf({ index: "7" }))).error).toMatch(/header is not valid/);
   expect((await read(...recordsOf({ later: true }))).error).toBeUndefined();
 });

@@ -8,16 +8,7 @@ import { isContainer, kindOf } from "../transactions/containers.ts";
 import { isComplete, type StateView, sliceOf, viewOf } from "../transactions/state-view.ts";
 import { attempt, shortened } from "./call-machine.ts";
 import type { Host, HostIO, Settings } from "./host-options.ts";
-
-/** A base that this leader is making. The state doesn't change meanwhile, so its view needs no protection. */
-export interface Basing {
-  readonly after: number;
-  readonly version: number;
-  view: StateView;
-  /** The copy for `migrate`, while it is incomplete. */
-  copy: Handles | null;
-  slices: number;
-}
+import type { Basing } from "./host-tasks.ts";
 
 const uncheckedViewOf = (state: unknown): StateView => {
   if (!isContainer(state)) throw new MachineStateError("the state must be an object, an array, a Map or a Set");

@@ -13,15 +13,9 @@ import { Transaction } from "../transactions/transaction.ts";
 import { rethrowFatal, shortened, thrownMessage } from "./call-machine.ts";
 import { applyRuns, type Execution, noProgress } from "./command-runs.ts";
 import type { Host, HostIO, Settings } from "./host-options.ts";
+import type { Batch } from "./host-tasks.ts";
 import { payOwed } from "./machine-steps.ts";
 import { deadlineOf, never, timerAlarms } from "./machine-timers.ts";
-
-/** What a leader asks to be decided. */
-export interface Batch {
-  readonly timeMs: number;
-  readonly runs: readonly CommandRun[];
-  readonly setting: number | undefined;
-}
 
 /** A step of the transaction. A number is the place of a command. */
 type StepName = "owed" | "passTime" | "dueMs" | number;

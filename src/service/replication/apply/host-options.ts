@@ -11,12 +11,9 @@ import type { MachineOnVolume, Slicing, StateHash, StateMachine, StateSize } fro
 import type { Handles } from "../transactions/changes.ts";
 import type { CodeVersion } from "../transactions/decision.ts";
 import type { Supervisor } from "../transactions/transaction.ts";
-import type { Basing } from "./bases.ts";
-import type { Batch } from "./decide.ts";
 import type { HeldQueries } from "./held-queries.ts";
-import type { LiveQuery } from "./live-queries.ts";
+import type { Basing, Batch, Hashing, LiveQuery } from "./host-tasks.ts";
 import type { IncomingSnapshot, OutgoingSnapshot, ServiceData, SnapshotChunk } from "./service-snapshot.ts";
-import type { Hashing } from "./state-report.ts";
 
 /** The state machine's answer to a query, a part of that answer, or the reason why there is none. */
 export type Answered<Result> =

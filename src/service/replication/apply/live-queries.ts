@@ -5,13 +5,6 @@
 import { clone, hashPlain53 } from "../../../model/index.ts";
 import type { Answered, Host, HostIO } from "./host-options.ts";
 
-export interface LiveQuery {
-  readonly query: unknown;
-  readonly resultHash: number;
-  /** Whether the replica knows that the query must run again. Further entries then cost it nothing. */
-  isWoken: boolean;
-}
-
 /** Runs a followed query, and keeps it unless it fails. */
 export const answerLive = (
   s: Host,

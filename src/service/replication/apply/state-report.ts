@@ -3,18 +3,12 @@ import { hashPlain53 } from "../../../model/index.ts";
 import { hashOf, hashOrFault, type StateHash, type StateSize, sizeOrNull, wholeStateFault } from "../state-machine.ts";
 import { contentsOf, isContainer, kindOf, sizeOf } from "../transactions/containers.ts";
 import { understands } from "../transactions/decision.ts";
-import { isComplete, type StateView, sliceOf, viewOf } from "../transactions/state-view.ts";
+import { isComplete, sliceOf, viewOf } from "../transactions/state-view.ts";
 import { Transaction } from "../transactions/transaction.ts";
 import { attempt, sentences } from "./call-machine.ts";
 import { type Host, type HostIO, isDecided, type Settings } from "./host-options.ts";
+import type { Hashing } from "./host-tasks.ts";
 import { timerAlarms } from "./machine-timers.ts";
-
-/** The hash of the state right after `index`, as far as it has got. */
-export interface Hashing {
-  readonly index: number;
-  readonly view: StateView;
-  hash: number;
-}
 
 const beginHashing = ({ index, data }: Host): Hashing => ({ index, view: viewOf(data as object), hash: 0 });
 

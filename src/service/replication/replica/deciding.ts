@@ -11,30 +11,9 @@ import { takeAdmitted } from "./admission.ts";
 import { resumeAnswering } from "./answering.ts";
 import { propose, refuseQueued, refuseWaiting } from "./proposals.ts";
 import type { Replica, ReplicaIO, Settings, TransactionOptions } from "./replica-options.ts";
-import { countOf, entriesOf, everyMemberKnows, type Sent, type Waiting } from "./replica-state.ts";
+import { countOf, type Deciding, entriesOf, everyMemberKnows, type Sent, type Waiting } from "./replica-state.ts";
 import { snapshotAgain } from "./snapshots.ts";
 import { hasRoomForDecision, lacksSpace } from "./space.ts";
-
-/** A leader's progress in its term. */
-export interface Deciding {
-  /** Whether the term's epoch is committed. Until then the state may lack entries of earlier terms. */
-  hasEpoch: boolean;
-  /** Whether the state machine is making an entry, or that entry is in flight. */
-  isBusy: boolean;
-  /** The commands that the state machine is deciding. */
-  asked: readonly Sent[];
-  /** Whether an entry is needed even without commands. */
-  isDue: boolean;
-  /** The log has refused an entry. Without new commands, the next one waits for the timer. */
-  isRefused: boolean;
-  /** Whether queries must wait for the decision in flight. */
-  delaysQueries: boolean;
-  /** After a base has failed: the value of `ledMs` at which to try again, and the delay that led to it. */
-  retry: { readonly atMs: number; readonly delayMs: number } | null;
-  handOvers: number;
-  /** The value of `ledMs` since which no connected voter has code for the state. */
-  strandedAtMs: number | null;
-}
 
 const retryMsMin = 1_000;
 const retryMsMax = 60_000;

@@ -7,7 +7,6 @@ import type { ClientUrls } from "../client-urls.ts";
 import type { CommandEnd, CommandRun, Entry } from "../entry.ts";
 import type { ToClient } from "../service-messages.ts";
 import type { Restore, Timeline } from "../timeline.ts";
-import type { Deciding } from "./deciding.ts";
 import { type Forwarding, noForwarding, type SpaceReport } from "./forwarding.ts";
 import { type HashReports, noReports } from "./hash-reports.ts";
 import { emptySchedule, type QueryBatch, type Schedule } from "./query-schedule.ts";
@@ -145,6 +144,27 @@ export interface Space {
   hurry: "no" | "cleaning" | "saving";
   /** The value of `checks` after which the operator's request is answered, even if the work is unfinished. */
   hurryUntil: number;
+}
+
+/** A leader's progress in its term. */
+export interface Deciding {
+  /** Whether the term's epoch is committed. Until then the state may lack entries of earlier terms. */
+  hasEpoch: boolean;
+  /** Whether the state machine is making an entry, or that entry is in flight. */
+  isBusy: boolean;
+  /** The commands that the state machine is deciding. */
+  asked: readonly Sent[];
+  /** Whether an entry is needed even without commands. */
+  isDue: boolean;
+  /** The log has refused an entry. Without new commands, the next one waits for the timer. */
+  isRefused: boolean;
+  /** Whether queries must wait for the decision in flight. */
+  delaysQueries: boolean;
+  /** After a base has failed: the value of `ledMs` at which to try again, and the delay that led to it. */
+  retry: { readonly atMs: number; readonly delayMs: number } | null;
+  handOvers: number;
+  /** The value of `ledMs` since which no connected voter has code for the state. */
+  strandedAtMs: number | null;
 }
 
 /** The volatile state of a replica, without the state machine. After a crash it is rebuilt from the log. */

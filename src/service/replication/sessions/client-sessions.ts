@@ -1,3 +1,4 @@
+import type { CommandFailure } from "../outcome.ts";
 import { renewed } from "./renewed-map.ts";
 
 /*
@@ -12,6 +13,9 @@ export type Remembered<Answer> =
   | { readonly kind: "answer"; readonly answer: Answer }
   /** Only a transaction has an `error`. Its changes were undone. */
   | { readonly kind: "machine failed"; readonly error?: string };
+
+/** The outcome of one copy of a command: the result that the session caches, or a final rejection of this copy. */
+export type CommandEnd<Answer> = Remembered<Answer> | { readonly kind: "refused"; readonly why: CommandFailure };
 
 /** A client's session. It is part of the replicated state. */
 export interface ClientSession<Answer> {

@@ -6,8 +6,7 @@
  * leader logs `freeze`, after which no entry runs user code, and then its whole state as the *base* of all decisions. A
  * migration logs a new base.
  */
-import type { CommandEnd } from "../entry.ts";
-import type { ClientSession } from "../sessions/client-sessions.ts";
+import type { ClientSession, CommandEnd } from "../sessions/client-sessions.ts";
 import type { Changes } from "./changes.ts";
 
 /** Announced by a replica whose state machine runs in transactions. */

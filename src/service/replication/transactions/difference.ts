@@ -124,7 +124,8 @@ class DifferenceWriter implements ValueSource {
   }
 
   #writeBytes({ handle, original, now }: Target): void {
-    const [before, after] = [original as Uint8Array, now as Uint8Array];
+    const before = original as Uint8Array;
+    const after = now as Uint8Array;
     if (after.length !== before.length) throw new MachineStateError("it transfers the buffer of bytes in the state");
     const isChanged = (byte: number, at: number): boolean => byte !== before[at];
     const offset = after.findIndex(isChanged);
@@ -135,17 +136,21 @@ class DifferenceWriter implements ValueSource {
 
   /** A key keeps its place only if it follows the kept keys before it. Every other key is deleted, and added again. */
   #writeEntries({ handle, kind, original, now }: Target): void {
-    const [before, after] = [contentsOf(original, kind), contentsOf(now, kind)];
+    const before = contentsOf(original, kind);
+    const after = contentsOf(now, kind);
     const stride = hasPairs(kind) ? 2 : 1;
     const deletions: OpenStep = [DELETE, handle];
     const writes: OpenStep = [stride === 2 ? SET : ADD, handle];
     let old = 0;
-    for (let at = 0; at < after.length; at += stride, old += stride) {
+    for (let at = 0; at < after.length; at += stride) {
       for (; old < before.length && !isCopyOf(after[at], before[old]); old += stride)
         deletions.push(this.#value(copyOf(before[old])));
-      if (old < before.length && (stride === 1 || isCopyOf(after[at + 1], before[old + 1]))) continue;
+      const former = before[old + 1];
+      const isSame = old < before.length && (stride === 1 || isCopyOf(after[at + 1], former));
+      old += stride;
+      if (isSame) continue;
       writes.push(this.#value(after[at]));
-      if (stride === 2) writes.push(this.#replacement(after[at + 1], before[old + 1]));
+      if (stride === 2) writes.push(this.#replacement(after[at + 1], former));
     }
     for (; old < before.length; old += stride) deletions.push(this.#value(copyOf(before[old])));
     this.#push(deletions);

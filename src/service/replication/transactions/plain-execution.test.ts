@@ -1,4 +1,5 @@
 import { expect, it } from "vitest";
+import type { Loose } from "../../../../test/support/loose.ts";
 import { firstSeed } from "../../../../test/support/scale.ts";
 import { hashWord } from "../../../model/index.ts";
 import { viewOf } from "./state-view.ts";
@@ -14,12 +15,12 @@ const drawFrom = (seed: number): Draw => {
   };
 };
 
-const isContainer = (value: unknown): value is any => typeof value === "object" && value !== null;
+const isContainer = (value: unknown): value is Loose => typeof value === "object" && value !== null;
 
 /** Content, order and sharing as text. It reads a draft as built-in functions do, without its methods. */
 const textOf = (root: unknown): string => {
   const numbers = new Map<object, number>();
-  const text = (value: any): string => {
+  const text = (value: Loose): string => {
     if (!isContainer(value)) return Object.is(value, -0) ? "-0" : `${typeof value} ${value}`;
     if (numbers.has(value)) return `#${numbers.get(value)}`;
     numbers.set(value, numbers.size);
@@ -37,7 +38,7 @@ const scalars = [0, -0, 1, 2, 3, 1.5, "", "a", "b", "\ud800", null, undefined, t
 const pick = <T>(draw: Draw, all: readonly T[]): T => all[draw(all.length)]!;
 
 /** Gets at the parts of a container in each way that a program can. */
-const partsOf = (draw: Draw, container: any): unknown[] => {
+const partsOf = (draw: Draw, container: Loose): unknown[] => {
   if (container instanceof Uint8Array) return [];
   if (container instanceof Set) return [...container];
   if (!(container instanceof Map)) return Object.values(container);
@@ -53,7 +54,7 @@ const partsOf = (draw: Draw, container: any): unknown[] => {
   return values;
 };
 
-const someContainer = (draw: Draw, root: object): any => {
+const someContainer = (draw: Draw, root: object): Loose => {
   let container = root;
   for (let steps = draw(5); steps > 0; steps--) {
     const parts = partsOf(draw, container).filter(isContainer);
@@ -62,7 +63,7 @@ const someContainer = (draw: Draw, root: object): any => {
   return container;
 };
 
-const copied = (container: any): unknown => {
+const copied = (container: Loose): unknown => {
   if (container instanceof Map) return new Map(container);
   if (container instanceof Set) return new Set(container);
   return "slice" in container ? container.slice() : { ...container };
@@ -96,7 +97,7 @@ const editArray = (draw: Draw, array: unknown[], value: () => unknown): unknown 
   return pick(draw, ways)();
 };
 
-const editCollection = (draw: Draw, collection: any, value: () => unknown): unknown => {
+const editCollection = (draw: Draw, collection: Loose, value: () => unknown): unknown => {
   const key = draw(2) === 0 && collection.size > 0 ? pick(draw, [...collection.keys()]) : value();
   const way = draw(20);
   if (way === 0) return collection.clear();
@@ -105,7 +106,7 @@ const editCollection = (draw: Draw, collection: any, value: () => unknown): unkn
   return way < 11 ? collection.getOrInsert(key, value()) : collection.set(key, value());
 };
 
-const editContainer = (draw: Draw, root: object, container: any): unknown => {
+const editContainer = (draw: Draw, root: object, container: Loose): unknown => {
   const value = (): unknown => someValue(draw, root);
   if (container instanceof Uint8Array) return container.fill(draw(3), draw(3), 1 + draw(3));
   if (Array.isArray(container)) return editArray(draw, container, value);
@@ -116,7 +117,7 @@ const editContainer = (draw: Draw, root: object, container: any): unknown => {
 };
 
 /** Replaces a part by an edited copy, as a program in an immutable style does. */
-const replacePart = (draw: Draw, root: object, container: any): void => {
+const replacePart = (draw: Draw, root: object, container: Loose): void => {
   const isMap = container instanceof Map;
   if (!isMap && (container instanceof Set || "slice" in container)) return;
   const keys = isMap ? [...container.keys()] : Object.keys(container);
@@ -169,7 +170,7 @@ it("transactions give the content, order and sharing of plain execution, also th
 
 /** A built-in function can reach only what a program has reached. */
 const textOfReached = (root: object): string => {
-  const seen = new Set<any>([root]);
+  const seen = new Set<Loose>([root]);
   for (const container of seen)
     for (const part of container instanceof Map ? [...container].flat() : partsOf(() => 0, container))
       if (isContainer(part)) seen.add(part);

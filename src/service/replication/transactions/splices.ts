@@ -30,7 +30,8 @@ export const splicesBetween = (
     }
     // The items may have moved further than the search goes.
     const surplus = before.length - old - (after.length - now);
-    const [removed, added] = [Math.max(surplus, 0), Math.max(-surplus, 0)];
+    const removed = Math.max(surplus, 0);
+    const added = Math.max(-surplus, 0);
     return surplus !== 0 && meet(old + removed, now + added) ? [removed, added] : [1, 1];
   };
   const splices: Splice[] = [];

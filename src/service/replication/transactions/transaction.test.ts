@@ -1,16 +1,17 @@
 import { isDeepStrictEqual } from "node:util";
 import { describe, expect, it } from "vitest";
+import type { Loose } from "../../../../test/support/loose.ts";
 import { encodeCompact, refusalOf } from "../../../model/index.ts";
 import { viewOf } from "./state-view.ts";
 import { DecidedState, restored } from "./test-support/decided-state.ts";
 import { watchedMap, watchedSet } from "./watched-collections.ts";
 
-const shop = () => ({ users: new Map<any, any>([["ann", { credit: 1 }]]), list: [1, 2], tags: new Set(["a"]) });
+const shop = () => ({ users: new Map<Loose, Loose>([["ann", { credit: 1 }]]), list: [1, 2], tags: new Set(["a"]) });
 const numbers = (count: number): number[] => Array.from({ length: count }, (_, at) => at);
-const silent = { during: (run: () => any) => run(), hasPromises: () => false, onFault: () => 0, onLarge: () => 0 };
+const silent = { during: (run: () => Loose) => run(), hasPromises: () => false, onFault: () => 0, onLarge: () => 0 };
 
 describe("a value that can't be stored is refused with its path, and leaves no trace", () => {
-  it.each<[string, (state: any) => unknown]>([
+  it.each<[string, (state: Loose) => unknown]>([
     ['state.users.get("ann").credit: NaN', (s) => Object.assign(s.users.get("ann"), { credit: Number.NaN })],
     ['state.users.get("bo").since: an instance of Date', (s) => s.users.set("bo", { since: new Date() })],
     ["state.users.bo: a named property", (s) => Object.assign(s.users, { bo: 1 })],
@@ -86,12 +87,12 @@ it("every method of Map and Set is watched, or neither writes nor hands out a va
 
 describe("a small edit of a large container makes small changes", () => {
   const records = () => numbers(5_000).map((id) => ({ id }));
-  it.each<[string, (state: any) => unknown]>([
+  it.each<[string, (state: Loose) => unknown]>([
     ["push", (s) => s.list.push({ id: -1 })],
     ["shift and push", (s) => s.list.push(s.list.shift())],
     ["dropping the first half", (s) => s.list.splice(0, 2_500)],
     ["a spread", (s) => Object.assign(s, { list: [...s.list, { id: -1 }] })],
-    ["a filter", (s) => Object.assign(s, { list: s.list.filter(({ id }: any) => id % 2_000 !== 7) })],
+    ["a filter", (s) => Object.assign(s, { list: s.list.filter(({ id }: Loose) => id % 2_000 !== 7) })],
     ["a new Map", (s) => Object.assign(s, { byId: new Map(s.byId).set(7, null) })],
     ["one byte", (s) => s.bytes.fill(1, 900, 901)],
   ])("%s", (_name, edit) => {
@@ -125,7 +126,7 @@ it("a list that is linked deeper than the stack is stored, changed and restored"
   decided.execute((state) => {
     for (const value of numbers(20_000)) state.head = { value, next: state.head };
   });
-  const last = (state: any) => {
+  const last = (state: Loose) => {
     let node = state.head;
     while (node.next !== null) node = node.next;
     return node;

@@ -31,12 +31,21 @@ const hasProperties = (collection: object): boolean => {
   return false;
 };
 
-/** Compares only a container's own contents. Its parts have twins of their own. */
-export const differs = ({ kind, copy, original, collection }: Twin): boolean => {
+const hasOtherContents = ({ kind, copy, original, collection }: Twin): boolean => {
   if (kind === "object") return !hasSameFields(copy as Fields, original as Fields);
   if (kind === "array") return !hasSameItems(copy as unknown[], original as unknown[]);
   if (kind === "bytes") return !hasSameBytes(copy as Uint8Array, original as Uint8Array);
   return collection!.written !== null || hasProperties(copy);
+};
+
+/** Compares only a container's own contents. Its parts have twins of their own. */
+export const differs = (twin: Twin): boolean => {
+  try {
+    return hasOtherContents(twin);
+  } catch {
+    // User code has added a getter that throws.
+    return true;
+  }
 };
 
 const undoFields = (copy: Fields, original: Fields): void => {

@@ -43,7 +43,7 @@ export class PromiseGuard {
     if (unhandled.length > 0 && this.#pending === 0) this.#followCallbacks();
     if (unhandled.length > 0) this.#unhandled = [];
     this.#pending += unhandled.length;
-    for (const promise of unhandled) promise.catch(this.#onRejection).then(this.#onSettled);
+    for (const promise of unhandled) void promise.catch(this.#onRejection).then(this.#onSettled);
     this.#stopIfIdle();
   }
 

@@ -1,6 +1,6 @@
 import nodeModule, { createRequire } from "node:module";
-import { currentStandIns } from "../../../model/runtime/stand-ins.ts";
 import { remedies } from "../../searches/remedies.ts";
+import { lendGlobals, wrapGlobals } from "./lend-globals.ts";
 
 const { time, chance, timers } = remedies;
 const outside = "a protocol reaches other processes only through its ports";
@@ -42,7 +42,6 @@ type StandIn = (...args: never[]) => unknown;
  * random number when they are loaded, and constants keep that repeatable.
  */
 const standIns: { readonly [name: string]: StandIn } = { "Math.random": () => 0.5, "performance.now": () => 0 };
-const constantNow: StandIn = () => 0;
 let isLoading = false;
 /** What a refusal adds while a file loads. */
 let hint = "";
@@ -58,22 +57,8 @@ const warnOfConstant = (caller: string, name: string): void => {
   process.emitWarning(text, { code: "QUORATE_LOAD_CONSTANT" });
 };
 
-/**
- * What a state machine that runs in transactions gets in place of a function that it has kept since it was loaded. The
- * other functions of `Date` read no clock.
- */
-const lentFor = (name: string, standIn: StandIn | undefined): StandIn | undefined => {
-  const lent = currentStandIns();
-  if (lent === null) return undefined;
-  const { random, uuid, nowMs } = lent;
-  const byName: Record<string, StandIn> = { "Math.random": random, "crypto.randomUUID": uuid };
-  return name !== "Date" ? byName[name] : standIn === constantNow ? nowMs : standIn;
-};
-
 const refusal = (name: string, remedy: string, standIn: StandIn | undefined = standIns[name]): StandIn => {
   const refuse: StandIn = (...args) => {
-    const lent = lentFor(name, standIn);
-    if (lent !== undefined) return lent(...args);
     const caller = isLoading ? callingPackage(refuse) : undefined;
     if (caller === undefined || standIn === undefined)
       throw new ForbiddenGlobalError(`${name} is not available in protocols: ${remedy}${hint}`);
@@ -96,7 +81,7 @@ const forbid = (owner: object, ownerName: string, names: readonly string[], reme
 
 /** A Date that can be used with `instanceof` and nothing else. */
 const forbiddenDate = (): DateConstructor => {
-  for (const [name, standIn] of Object.entries({ now: constantNow, parse: Date.parse, UTC: Date.UTC }))
+  for (const [name, standIn] of Object.entries({ now: () => 0, parse: Date.parse, UTC: Date.UTC }))
     Object.defineProperty(Date, name, { value: refusal("Date", time, standIn) });
   const construct = (type: DateConstructor, args: unknown[]): Date =>
     Reflect.construct(type, args.length > 0 ? args : [0]);
@@ -143,6 +128,8 @@ const forbidGlobals = (): void => {
   // Some versions of Deno lack it.
   nodeModule.syncBuiltinESMExports?.();
   Object.defineProperty(globalThis, "Date", { configurable: true, writable: true, value: forbiddenDate() });
+  wrapGlobals();
+  lendGlobals();
 };
 
 /** Forbids the globals in this thread, permanently, and loads a protocol. */

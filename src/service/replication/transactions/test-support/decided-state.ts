@@ -1,3 +1,4 @@
+import type { Loose } from "../../../../../test/support/loose.ts";
 import { decode, encodeCompact } from "../../../../model/index.ts";
 import { applyChanges, type Changes, handlesOf, noHandles } from "../changes.ts";
 import { decisionBytesMax } from "../difference.ts";
@@ -8,7 +9,7 @@ import { type Supervisor, Transaction } from "../transaction.ts";
 const stored = (changes: Changes): Changes => decode(encodeCompact(changes)) as Changes;
 
 /** Builds a state from the rest of a view, as a replica restores a snapshot. `between` runs after each slice. */
-export const restored = (view: StateView, between: () => void = () => undefined): any => {
+export const restored = (view: StateView, between: () => void = () => undefined): Loose => {
   const handles = noHandles();
   do {
     buildWithDraft(handles, stored(sliceOf(view)));
@@ -19,7 +20,7 @@ export const restored = (view: StateView, between: () => void = () => undefined)
 
 /** A replicated state, without a log. */
 export class DecidedState {
-  readonly state: any;
+  readonly state: Loose;
   readonly views: StateView[] = [];
   supervisor: Supervisor | undefined;
 
@@ -28,7 +29,7 @@ export class DecidedState {
   }
 
   /** The changes that `work` makes. The state stays as it is. */
-  decide(work: (state: any) => unknown): Changes {
+  decide(work: (state: Loose) => unknown): Changes {
     return Transaction.run(this.state, this.supervisor, (transaction) => {
       work(transaction.lend());
       return stored(transaction.difference(decisionBytesMax).changes);
@@ -42,13 +43,13 @@ export class DecidedState {
     applyChanges(handlesOf(this.state), changes, { before, after: mirror });
   }
 
-  execute(work: (state: any) => unknown): Changes {
+  execute(work: (state: Loose) => unknown): Changes {
     const changes = this.decide(work);
     this.apply(changes);
     return changes;
   }
 
-  query<T>(read: (state: any) => T): T {
+  query<T>(read: (state: Loose) => T): T {
     return Transaction.run(this.state, this.supervisor, (transaction) => read(transaction.lend()));
   }
 }
