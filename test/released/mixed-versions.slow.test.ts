@@ -1,7 +1,8 @@
-import { rmSync } from "node:fs";
+import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { ServiceConnection } from "../../src/service/client/index.ts";
+import { readReplicaConfiguration } from "../../src/service/server/index.ts";
 import { Load } from "./load.ts";
 import { MixedCluster } from "./mixed-cluster.ts";
 import { previousRelease } from "./release.ts";
@@ -47,16 +48,34 @@ it("a PBFT cluster keeps its keys, and takes writes of both clients, in a rollin
   expect(await kv.list("key/")).toHaveLength(299);
 });
 
-it("a custom state machine keeps its state, and takes commands, in a rolling upgrade", async () => {
+it("a custom state machine under load moves to transactions in a rolling upgrade, and then outlives an edit", async () => {
   await using cluster = await MixedCluster.of(previousRelease, "ledger");
   await cluster.startAll("previous");
   await using ledger = await ServiceConnection.open({ cluster: cluster.cluster.clusterFile, timeoutMs: 120_000 });
+  const transfer = (to: string) => ledger.execute({ kind: "transfer", from: "alice", to, amount: 1 });
+  const versions = async () => [...(await ledger.status()).values()].map((report) => report?.stateVersion);
+  let transfers = 0;
+  let isLoaded = true;
+  const load = async () => {
+    for (; isLoaded; transfers++) await transfer("bob");
+  };
+  const loads = Promise.all([load(), load(), load()]);
   for (const id of [0, 1, 2]) {
+    expect(await versions()).toEqual([undefined, undefined, undefined]);
+    await expect(transfer("nobody")).rejects.toMatchObject({ happened: "maybe" });
     await cluster.stop(id);
     await cluster.start(id, "current");
-    expect(await ledger.execute({ kind: "transfer", from: "alice", to: "bob", amount: 1 })).toBe("done");
   }
-  expect([await ledger.query("alice"), await ledger.query("bob")]).toEqual([42, 51]);
+  await expect.poll(versions).toEqual([1, 1, 1]);
+  await expect(transfer("nobody")).rejects.toMatchObject({ happened: "no" });
+  const file = readReplicaConfiguration(cluster.cluster.replicaFiles.get(0)!).machine!;
+  isLoaded = false;
+  await loads;
+  writeFileSync(file, readFileSync(file, "utf8").replace("-= command.amount", "-= 1_000"));
+  await Promise.all([0, 1, 2].map((id) => cluster.stop(id, "SIGKILL")));
+  await expect(cluster.start(0, "previous")).rejects.toThrow("transactions");
+  await cluster.startAll("current");
+  expect([await ledger.query("alice"), await ledger.query("bob")]).toEqual([42 - transfers, 48 + transfers]);
   cluster.assertRunning();
 });
 

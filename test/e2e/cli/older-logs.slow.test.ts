@@ -326,6 +326,10 @@ export const result = umd ?? "orders require an id"; export const later = () => 
   });
 });
 
+/** With these members, every replica executes the commands, and replays them at each start. */
+const members = `name: "fees", version: 1, query: () => null,
+  parts: { part: () => ({ result: null, next: null }), join: () => null }`;
+
 const identityIn = (folder: string) =>
   JSON.parse(readFileSync(join(folder, "data", "replica-0", "replica.json"), "utf8"));
 
@@ -358,7 +362,7 @@ beforeAll(() => {
 describe("a state machine with a field that its subclass declares again", () => {
   const machine = `class Rules { fee = 3; }
 class ShopRules extends Rules { fee!: number; }
-export const machine = { name: "fees", version: 1, init: () => ({ sum: 0 }), query: () => null,
+export const machine = { ${members}, init: () => ({ sum: 0 }),
   apply: (state: { sum: number }) => (state.sum += new ShopRules().fee ?? 1) };`;
   const assigning = tsconfig({ target: "es2021" });
   const defining = tsconfig({ target: "es2021", useDefineForClassFields: true });
@@ -415,7 +419,7 @@ export const machine = { name: "fees", version: 1, init: () => ({ sum: 0 }), que
 describe("a state machine whose init returns a constant", () => {
   const machineWith = (phase: string, isOpen: string): Files => ({
     "machine.ts": `const open = { name: "open" };
-export const machine = { name: "fees", version: 1, init: () => ({ phase: ${phase}, sum: 0 }), query: () => null,
+export const machine = { ${members}, init: () => ({ phase: ${phase}, sum: 0 }),
   apply: (state) => (${isOpen} ? ++state.sum : "closed") };`,
   });
   const comparing = machineWith("open", "state.phase === open");
@@ -448,7 +452,6 @@ export const machine = { name: "fees", version: 1, init: () => ({ phase: ${phase
 });
 
 describe("an older directory of a state machine whose init", () => {
-  const members = 'name: "fees", version: 1, query: () => null';
   const olderFolder = async (source: string): Promise<string> => {
     const folder = join(scratch, `${++projects}`);
     writeFiles(folder, { "machine.ts": source });
@@ -481,6 +484,18 @@ export const machine = withFiles(() => ({ ${members}, init: () => empty, apply: 
     const refusal = { status: 64, stderr: expect.stringContaining(message) };
     await expect(nextSum(await olderFolder(source))).rejects.toEqual(refusal);
   });
+});
+
+it("of several exported state machines, only the default export runs", async () => {
+  const folder = join(scratch, "several");
+  const exported = (name: string, sum: number) =>
+    `export const ${name} = { ${members}, init: () => ({}), apply: () => ${sum} };`;
+  writeFiles(folder, { "machine.ts": exported("a", 1) + exported("b", 2) });
+  await expect(nextSum(folder)).rejects.toMatchObject({
+    stderr: expect.stringContaining("several state machines: a, b"),
+  });
+  writeFiles(folder, { "machine.ts": `${exported("a", 1)}${exported("b", 2)} export default b;` });
+  expect(await nextSum(folder)).toBe(2);
 });
 
 describe("a tsconfig.json that extends a missing file", () => {

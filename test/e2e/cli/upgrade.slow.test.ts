@@ -10,7 +10,8 @@ const writeCounter = (file: string, step: number): void =>
   writeFileSync(
     join(cwd, file),
     `import { replicate } from "quorate";
-    const machine = { name: "counter", version: 1, init: () => ({ n: 0 }), apply: (s) => (s.n += ${step}), query: () => 0 };
+    const machine = { name: "counter", version: 1, init: () => ({ n: 0 }), apply: (s) => (s.n += ${step}), query: () => 0,
+      parts: { part: () => ({ result: 0, next: null }), join: () => 0 } };
     const calls = () => ({ kind: "execute", command: null });
     export const scenario = replicate(machine).scenario({ id: "my/counter", title: "A counter", calls });`,
   );

@@ -9,6 +9,7 @@ import { replicate } from "../../../src/course/service-scenarios/replication/rep
 import { KeyValueClient, readClusterFile, ServiceConnection } from "../../../src/entries/client.ts";
 import { issueCertificates, NodeHost, ReplicaServer, serve } from "../../../src/entries/node.ts";
 import { freePorts, makeLocalCluster, readReplicaConfiguration } from "../../../src/service/server/index.ts";
+import { executedByAll } from "../../support/executed.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorate-serve-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -65,7 +66,7 @@ describe("serve", () => {
   it("prints the alarm when replicas diverge", async () => {
     const { replicaFiles, clusterFile } = await clusterOf("dice", 3);
     const dice = replicate(
-      {
+      executedByAll({
         name: "dice",
         version: 1,
         init: () => ({ sum: 0 }),
@@ -74,7 +75,7 @@ describe("serve", () => {
           return state.sum;
         },
         query: (state) => state.sum,
-      },
+      }),
       { hashEvery: 2 },
     );
     const isAlarm = (): boolean => /ERROR replica \d: ALARM: the state of replica/.test(written);
@@ -107,19 +108,20 @@ describe("serve", () => {
   });
 
   it("rejects without exiting if the snapshot on disk has a newer version", async () => {
+    const executed = (version: number) => replicate(executedByAll(counter(version).machine));
     const { replicaFiles, clusterFile } = await clusterOf("versions");
     const config = replicaFiles.get(0)!;
     writeFileSync(config, JSON.stringify({ ...JSON.parse(readFileSync(config, "utf8")), snapshotEvery: 10 }));
     {
-      await using server = await serve(counter(2), { config });
+      await using server = await serve(executed(2), { config });
       await using client = await ServiceConnection.open<number, number, null, number>({ cluster: clusterFile });
       while (server.status().snapshot === 0) await client.execute(1);
     }
-    await expect(serve(counter(1), { config })).rejects.toMatchObject({
+    await expect(serve(executed(1), { config })).rejects.toMatchObject({
       code: "SNAPSHOT_VERSION",
       message: expect.stringContaining("version 2; this replica runs counter, version 1"),
     });
-    await using _server = await serve(counter(2), { config });
+    await using _server = await serve(executed(2), { config });
     await using client = await ServiceConnection.open<number, number, null, number>({ cluster: clusterFile });
     expect(await client.query(null)).toBeGreaterThan(0);
   });

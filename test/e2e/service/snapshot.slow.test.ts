@@ -1,8 +1,8 @@
-import { existsSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { createServer, type Socket } from "node:net";
 import { join } from "node:path";
 import { Readable } from "node:stream";
-import { describe, expect, it, onTestFinished } from "vitest";
+import { afterAll, describe, expect, it, onTestFinished } from "vitest";
 import { restoreAfter } from "../../../src/cli/options/restore-floor.ts";
 import { type SaveOptions, saveSnapshot } from "../../../src/service/client/backup/save-snapshot.ts";
 import { SnapshotReader } from "../../../src/service/client/backup/snapshot-reader.ts";
@@ -17,7 +17,8 @@ import { RestoredDirectory } from "../../../src/service/server/replica/restored-
 import { readClusterFile } from "../../../src/service/wire/index.ts";
 import { packageVersion } from "../../../src/service/wire/package-version.ts";
 import { filesWith } from "../../support/files-with.ts";
-import { quorateHere } from "../cli/command.ts";
+import type { Loose } from "../../support/loose.ts";
+import { quorateHere, scratchFolder } from "../cli/command.ts";
 import { eventually } from "../processes/replica-processes.ts";
 import { blobsMachine, type Fill } from "./blobs-machine.ts";
 import { expectEnded, holdAndWatch } from "./holder.ts";
@@ -281,5 +282,48 @@ describe("a state machine with files", () => {
     await cluster.restart();
     expect(await client.execute({ key: "b", text: "new" })).toBe("saved b");
     expect(await client.execute({ key: "a", text: "" })).toBe("new");
+  });
+});
+
+describe("a snapshot file of a state machine that runs in transactions", () => {
+  const source = `({
+    name: "tickets",
+    version: 1,
+    init: () => { const counter = { last: 0 }; return { counter, same: counter }; },
+    apply: ({ counter }) => ++counter.last,
+    query: ({ same, from }) => [same.last, from ?? null],
+    afterRestore: ({ counter }, floor) => { counter.last = floor; },
+  })`;
+  const slicing = `{ view: (s) => ({ ...s }), slice: (chunk) => ({ chunk, next: null }),
+    restore: (_, { counter }, from) => ({ counter, same: counter, from }) }`;
+
+  // The command runs in this process, and reads again the files that it has loaded before.
+  const scratch = scratchFolder();
+  afterAll(() => rmSync(scratch, { recursive: true }));
+
+  it.each([
+    ["the same code", "", null],
+    ["a newer version, which migrates it", "version: 2, migrate(state, from) { state.from = from; }", 1],
+    ["a state machine with slicing", `slicing: ${slicing}`, 1],
+  ])("is restored by %s", async (_, more, from) => {
+    const load = async (file: string, members: string): Promise<AnyService> => {
+      writeFileSync(file, `export default { ...${source}, ${members} };`);
+      const { default: machine }: Loose = await import(/* @vite-ignore */ file);
+      return replicatedService(machine) as AnyService;
+    };
+    const folder = mkdtempSync(join(scratch, "case-"));
+    const cluster = await start({ replicas: 1, service: await load(join(folder, "old.mjs"), "") });
+    await (await cluster.connectTo<null>()).execute(null);
+    expect(await cluster.run("save")).toMatchObject({ status: 0 });
+    await cluster.loseDisks();
+    const service = await load(join(folder, "new.mjs"), more);
+    const flags = ["--machine", join(folder, "new.mjs"), "--revision", "500"];
+    expect(await cluster.run("restore", ...flags)).toMatchObject({
+      status: 0,
+      stderr: expect.stringMatching(/^warning/),
+    });
+    await cluster.local.startOne(0, { service });
+    const client = await cluster.connectTo<null>();
+    expect([await client.execute(null), await client.query(null)]).toEqual([501, [501, from]]);
   });
 });

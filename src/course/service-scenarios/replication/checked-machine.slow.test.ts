@@ -1,4 +1,5 @@
 import { expect, it } from "vitest";
+import { executedByAll } from "../../../../test/support/executed.ts";
 import { assertHolds } from "../../../entries/testing.ts";
 import { withFiles } from "../../../service/replication/files/with-files.ts";
 import type { Slicing, StateMachine } from "../../../service/replication/index.ts";
@@ -60,9 +61,10 @@ it.for<[Machine, string]>([
   [{ ...holds(), apply: (state) => void Object.assign(state, { expired: new Date(0) }) }, "an instance of Date"],
   [{ ...holds(), slicing }, "NaN is not plain data"],
   [{ ...holds(), slicing: { ...slicing, slice: () => JSON.parse("{") } }, "JSON"],
-  [{ ...holds(), passTime: () => Promise.reject(new Error("late")) }, "must not be async"],
-  [{ ...holds(), hash: () => JSON.parse("{") }, "cannot hash its state"],
-  [{ ...holds(), hash: () => Number.NaN }, "hash: NaN"],
+  [{ ...holds(), passTime: () => Promise.reject(new Error("late")) }, "passTime makes a promise"],
+  [executedByAll({ ...holds(), passTime: () => Promise.reject(new Error("late")) }), "must not be async"],
+  [executedByAll({ ...holds(), hash: () => JSON.parse("{") }), "cannot hash its state"],
+  [executedByAll({ ...holds(), hash: () => Number.NaN }), "hash: NaN"],
   [{ ...onExpiry((state) => state.users!.get(1)), dueMs: () => Math.min() }, "reading 'get'"],
   [{ ...onExpiry((state) => state.users!.get(1)), dueMs: (state) => holds().dueMs!(state) - 1 }, "reading 'get'"],
 ])("a fault that raises the alarm on a real replica is a violation (%#)", async ([machine, cause]) => {

@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { executedByAll } from "../../../../test/support/executed.ts";
 import { prepare, replicate, runCampaign, runOnce } from "../../../entries/quorate.ts";
 
 interface Transfer {
@@ -78,7 +79,7 @@ describe("a custom state machine", () => {
     let hidden = 0;
     const { machine } = bank;
     const drifting = replicate({
-      ...machine,
+      ...executedByAll(machine),
       apply: (accounts: Map<string, number>, transfer: Transfer, turn) =>
         machine.apply(accounts, { ...transfer, amount: ++hidden % 7 }, turn),
     });
@@ -130,13 +131,15 @@ describe("a custom state machine", () => {
       "learns that the state machine failed on execute(1)",
     ],
   ])("reports a violation at the first command whose apply %s", (_what, value, property, clause) => {
-    const corrupt = replicate({
+    const machine = executedByAll({
       name: "corrupt",
       version: 1,
       init: () => new Map<string, unknown>(),
       apply: (state, _command: number) => void state.set("a", value()),
       query: (state) => state.size,
-    }).scenario({ id: "service/corrupt", title: "A corrupt state", calls: () => ({ kind: "execute", command: 1 }) });
+    });
+    const calls = () => ({ kind: "execute", command: 1 }) as const;
+    const corrupt = replicate(machine).scenario({ id: "service/corrupt", title: "A corrupt state", calls });
     const { violations, events } = runOnce(
       prepare(corrupt),
       { kind: "seed", seed: 6, edits: [] },

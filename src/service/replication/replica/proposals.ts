@@ -29,7 +29,10 @@ export const refuseWaiting = (
   leader: NodeId | null,
 ): void => {
   if (waiting.kind === "execute") endFlight(s, io, waiting);
-  if (waiting.kind === "execute" && s.deciding !== undefined) s.deciding.isRefused = true;
+  if (waiting.kind === "execute" && s.deciding !== undefined) {
+    s.deciding.isRefused = true;
+    s.deciding.isDue = true;
+  }
   refuse(s, io, waiting, why, leader);
 };
 

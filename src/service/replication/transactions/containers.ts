@@ -26,7 +26,7 @@ export const kindOf = (container: object): Kind | undefined => {
 /** Whether an object has no prototype, so that it has no field `constructor`, for example. */
 export const isBare = (object: object): boolean => Object.getPrototypeOf(object) === null;
 
-export const copyFields = (object: object): Fields => (isBare(object) ? { __proto__: null, ...object } : { ...object });
+const copyFields = (object: object): Fields => (isBare(object) ? { __proto__: null, ...object } : { ...object });
 
 /** Whether `contentsOf` lists keys and values in turn. */
 export const hasPairs = (kind: Kind): boolean => kind === "object" || kind === "map";

@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { executedByAll } from "../../../../../test/support/executed.ts";
 import { runsOf } from "../../../../../test/support/scale.ts";
 import { hashPlain53 } from "../../../../model/index.ts";
 import { withFiles } from "../../../../service/replication/files/with-files.ts";
@@ -9,7 +10,7 @@ import { upgradeScenario } from "./upgrade.scenario.ts";
 
 type Counter<State> = StateMachine<State, number, string, null, number>;
 
-const old: Counter<{ count: number }> = {
+const old: Counter<{ count: number }> = executedByAll({
   name: "counter",
   version: 1,
   init: () => ({ count: 0 }),
@@ -18,9 +19,9 @@ const old: Counter<{ count: number }> = {
     return "done";
   },
   query: ({ count }) => count,
-};
+});
 
-const unmigrated: Counter<{ total: number }> = {
+const unmigrated: Counter<{ total: number }> = executedByAll({
   name: "counter",
   version: 2,
   init: () => ({ total: 0 }),
@@ -30,7 +31,7 @@ const unmigrated: Counter<{ total: number }> = {
   },
   query: ({ total }) => total,
   hash: ({ total }) => hashPlain53({ count: total }),
-};
+});
 
 const migrated: typeof unmigrated = {
   ...unmigrated,
@@ -132,6 +133,11 @@ describe("an upgrade", () => {
 
   it("the upgrade check fails if snapshots change and the version does not", () => {
     expect(notHolding({ ...migrated, version: 1 }, 1)).toContainEqual(starting("UPG2 violated.*did not raise"));
+  });
+
+  it("an upgrade that leaves transactions is refused", () => {
+    const { parts: _, ...inTransactions } = old;
+    expect(() => notHolding(old, 1, inTransactions)).toThrow(/move the data with a snapshot/);
   });
 
   it("an upgrade to a different name or a lower version is refused", () => {
