@@ -19,17 +19,23 @@ export const currentBuild: Build = {
 
 export const releaseName = "0.3.0 (9b7ce38)";
 
-/** Unpacks the release that test/released keeps. Its client has today's type, because released exports are kept. */
-export const releasedBuild = async (folder: string): Promise<Build> => {
+/** Unpacks a release that test/released keeps, and returns its command. */
+export const releasedCommand = (release: string, folder: string): string => {
   mkdirSync(folder, { recursive: true });
-  execFileSync("tar", ["-xzf", resolve("test", "released", "0.3.0", "build.tar.gz"), "-C", folder]);
+  execFileSync("tar", ["-xzf", resolve("test", "released", release, "build.tar.gz"), "-C", folder]);
   symlinkSync(resolve("node_modules"), join(folder, "node_modules"));
+  return join(folder, "dist", "cli", "main.js");
+};
+
+/** The client of this build has today's type, because released exports are kept. */
+export const releasedBuild = async (folder: string): Promise<Build> => {
+  const command = releasedCommand("0.3.0", folder);
   const entry: { KeyValueClient: typeof KeyValueClient } = await import(
     pathToFileURL(join(folder, "dist", "client.js")).href
   );
   return {
     name: releaseName,
-    command: join(folder, "dist", "cli", "main.js"),
+    command,
     open: (options) => entry.KeyValueClient.open(options),
   };
 };

@@ -39,12 +39,15 @@ export class QuorateCluster {
 
   /** Starts three replicas. Their settings are the defaults, unless the options raise the quota. */
   static async start(options: SystemOptions, command: string): Promise<QuorateCluster> {
-    const { directory, tls, quotaBytes } = options;
+    const { directory, tls, quotaBytes, machine } = options;
     const files = await makeLocalCluster({ directory, cluster: "bench", replicas: 3, open: tls !== true });
     const cluster = new QuorateCluster(options, command, files.clusterFile);
     for (const id of files.replicaFiles.keys()) {
       const etcd = options.servesEtcd === true ? { address: await freeAddress() } : undefined;
-      writeFileSync(cluster.#fileOf(id), JSON.stringify({ ...cluster.#configurationOf(id), quotaBytes, etcd }));
+      writeFileSync(
+        cluster.#fileOf(id),
+        JSON.stringify({ ...cluster.#configurationOf(id), quotaBytes, etcd, machine }),
+      );
       cluster.startOne(id);
     }
     return cluster;
@@ -87,6 +90,12 @@ export class QuorateCluster {
     const own = { member: added.id, directory: `replica-${added.id}`, admin: await freeAddress(), joins: true };
     writeFileSync(this.#fileOf(added.id), JSON.stringify({ ...first, ...own, members: [...first.members, added] }));
     return added;
+  }
+
+  /** Asks each replica whether it is ready, and ignores the answer. */
+  async probe(): Promise<void> {
+    const pages = [...this.children.keys()].map((id) => `http://${this.#configurationOf(id).admin}/health/ready`);
+    await Promise.allSettled(pages.map(async (page) => (await fetch(page)).text()));
   }
 
   /** Returns a replica's applied index, or -1 if it doesn't respond. */

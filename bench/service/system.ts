@@ -76,6 +76,8 @@ export interface LoopStalls {
 }
 
 export interface SystemOptions {
+  /** The file of a custom state machine, which quorate then runs in place of the store. */
+  readonly machine?: string;
   /** Measure event loop stalls, at a small cost in throughput. */
   readonly watchesLoops?: boolean;
   readonly tls?: boolean;

@@ -4,6 +4,7 @@ import { describe, expect, it } from "vitest";
 import { type KeyValueClient, ServiceConnection } from "../../src/service/client/index.ts";
 import { nodeFiles } from "../../src/service/host/index.ts";
 import { findSuperblock } from "../../src/service/host/repair/found-superblock.ts";
+import { readReplicaConfiguration } from "../../src/service/server/index.ts";
 import { quorateHere } from "../e2e/cli/command.ts";
 import { reportsAtOneIndex } from "../e2e/processes/replica-processes.ts";
 import { MixedCluster } from "./mixed-cluster.ts";
@@ -115,6 +116,10 @@ describe.each([
 
 it("a killed ledger of 0.6.0 replays its log, and keeps the first change of a command that threw", async () => {
   await using cluster = await MixedCluster.of("0.6.0", "ledger");
+  // With `parts` the state gets no base, and so keeps the hash that 0.6.0 has computed.
+  const { machine } = readReplicaConfiguration(cluster.cluster.replicaFiles.get(0)!);
+  const parts = "parts: { part: (state, name) => ({ result: ledger.machine.query(state, name), next: null }) },";
+  writeFileSync(machine!, readFileSync(machine!, "utf8").replace("version: 1,", `$& ${parts}`));
   await cluster.startAll("current");
   await using ledger = await ServiceConnection.open<never, never, string, number>({
     cluster: cluster.cluster.clusterFile,

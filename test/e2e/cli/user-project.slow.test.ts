@@ -1,5 +1,5 @@
 import { rmSync } from "node:fs";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { type Files, ordinaryProject, ordinaryWords, quotingScenario, writeFiles } from "../../support/project.ts";
 import { isOneSentence, quorate, quorateHere, scratchFolder } from "./command.ts";
@@ -56,6 +56,18 @@ export const words = [readFileSync(new URL("a.txt", import.meta.url)), readFileS
     expect(clause).toBe("text text computed computed required found");
     await expectChanged(replay, { ...files, "deep/computed.ts": "export const word = 1;" });
     await expectChanged(replay, { ...files, "deep/required.cjs": "module.exports = 1;" });
+  });
+
+  it("a state machine gets repeatable clocks and random ids, also through references that it has kept", () => {
+    const path = project({
+      "ids.mjs": `import { randomUUID } from "node:crypto";
+import { replicate } from "quorate";
+const { now } = Date;
+const apply = (ids) => ids.push([randomUUID(), crypto.randomUUID(), Math.random(), now(), new Date().toJSON()]) && ids;
+export const scenario = replicate({ name: "ids", version: 1, init: () => [], apply, query: () => 0 })
+  .scenario({ id: "my/ids", title: "Ids", calls: () => ({ kind: "execute", command: 1 }) });`,
+    });
+    expect(quorate(["run", join(dirname(path), "ids.mjs"), "--runs", "3"])).toMatchObject({ status: 0 });
   });
 
   it("warns once about a package that calls Math.random while loading", () => {

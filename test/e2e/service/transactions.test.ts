@@ -21,6 +21,10 @@ const commands: Record<string, (state: Loose, argument: Loose) => unknown> = {
   set: ({ byId }, [id, credit]) => Object.assign(byId.get(id), { credit }).credit,
   spoil: ({ byId }, id) => void Object.assign(byId.get(id), { credit: Number.NaN }),
   notify: ({ byId }, id) => void notify(byId.get(id)),
+  later({ byId }, id) {
+    setTimeout(Object.assign, 1, byId.get(id), { credit: 7 });
+    void Promise.reject(Object.create(null));
+  },
   fail({ byId }, id) {
     byId.get(id).credit += 1_000;
     throw new Error("halfway");
@@ -67,12 +71,13 @@ it("a command that fails has no effect and says why, and its neighbours succeed"
   expect([spoiled, next]).toMatchObject([{ status: "rejected" }, { value: 151 }]);
 });
 
-it("-0 is an ordinary number, and a rejected promise or its late write does no harm", async () => {
+it("-0 is an ordinary number, and neither a rejected promise nor a late write does harm", async () => {
   await using cluster = await testCluster(users, { snapshotEvery: 2 });
   const { client } = cluster;
   const { id } = await client.execute(["join", "ann"]);
   expect(await client.execute(["set", [id, -0]])).toBe(-0);
   await client.execute(["notify", id]);
+  await client.execute(["later", id]);
   await sleep(20);
   expect((await client.query("ann")).credit).toBe(-0);
   await restartAll(cluster, users);
@@ -127,13 +132,16 @@ it("a state migrates once all replicas run the new version, while a client write
   expect(seen).toEqual([...new Set(seen)].sort((one, other) => one - other));
 });
 
-it("a migration that fails leaves the state to the old version", async () => {
-  await using cluster = await testCluster(counter, { replicas: 1 });
+it.each<[string, (state: Loose) => unknown]>([
+  ["a value of another form", (state) => state.keys().toArray()],
+  ["a part of the state", (state) => state.get("inner").set("count", 99)],
+  ["a value, after a change in place", (state) => new Map().set("count", state.delete("count"))],
+])("a migration that returns %s fails, and leaves the state to the old version", async (_, migrate) => {
+  const init = () => counter.init().set("inner", new Map());
+  await using cluster = await testCluster({ ...counter, init }, { replicas: 1 });
   await cluster.client.execute(null as never);
-  await cluster.restart(0, { ...counterInObject, migrate: (state: Loose) => state.set("count", 99).keys().toArray() });
-  await until(
-    () => cluster.status(0)!.stateFault?.includes("fails in migrate: it returns a value of another") === true,
-  );
+  await cluster.restart(0, { ...counter, version: 2, migrate });
+  expect(await until(() => cluster.status(0)!.stateFault)).toContain("fails in migrate: it returns a value that is no");
   await cluster.restart(0, counter);
   expect(await cluster.client.execute(null as never)).toBe(2);
 });

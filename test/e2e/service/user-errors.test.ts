@@ -4,6 +4,7 @@ import { KeyValueClient, ServiceConnection } from "../../../src/service/client/i
 import { issueCertificates, type Security } from "../../../src/service/host/index.ts";
 import { commandBytesMax, replicatedService, type StateMachine } from "../../../src/service/replication/index.ts";
 import { type AnyService, ReplicaServer, readReplicaConfiguration } from "../../../src/service/server/index.ts";
+import { executedByAll } from "../../support/executed.ts";
 import { quorateHere } from "../cli/command.ts";
 import { LocalReplicas } from "./local-replicas.ts";
 
@@ -69,7 +70,9 @@ describe("mistakes in a custom state machine or its callers", () => {
       apply: (state, name) => state.set(name, new Date(0)).size,
       query: (state) => state.size,
     };
-    await using replicas = await LocalReplicas.start({ service: replicatedService(dates) as unknown as AnyService });
+    await using replicas = await LocalReplicas.start({
+      service: replicatedService(executedByAll(dates)) as unknown as AnyService,
+    });
     const { clusterFile: cluster } = replicas.cluster;
     await using client = await ServiceConnection.open<string, number, null, number>({ cluster });
     expect(await client.execute("today")).toBe(1);

@@ -103,8 +103,7 @@ export const applyDecision = (
   nowMs: number,
 ): End<unknown> => {
   const before = s.transactions;
-  if (before === undefined || !settings.rules.isDecidedOn(decision.after, before.serial))
-    return { kind: "executed", runs: [] };
+  if (before === undefined || decision.after !== before.serial) return { kind: "executed", runs: [] };
   applyChanges(handlesOf(s.data as object), decision.changes, listenerOf(s));
   delete s.baseFault;
   s.transactions = afterDecision(s.index, before, decision);

@@ -4,7 +4,7 @@ import { unlocatedError } from "../../../model/plain/refusal.ts";
 import type { Entry } from "../entry.ts";
 import { initialStateOf, MachineStateError, synchronous } from "../state-machine.ts";
 import { applyChanges, type Handles, noHandles } from "../transactions/changes.ts";
-import { isContainer, kindOf } from "../transactions/containers.ts";
+import { contentsOf, isContainer, kindOf } from "../transactions/containers.ts";
 import { isComplete, type StateView, sliceOf, viewOf } from "../transactions/state-view.ts";
 import { attempt, shortened } from "./call-machine.ts";
 import type { Host, HostIO, Settings } from "./host-options.ts";
@@ -29,19 +29,24 @@ const hasFormOf = (state: unknown, initial: object): boolean =>
   (kindOf(initial) !== "object" || Object.keys(initial).every((key) => key in state));
 
 /** An arrow function such as `(state) => state.tags.add("new")` returns a value that must not become the state. */
-const migrated = ({ machine }: Settings, state: object, from: number): unknown => {
+const migrated = ({ machine }: Settings, { found: [state], created }: Handles, from: number): unknown => {
+  const kind = kindOf(state!)!;
+  const before = contentsOf(state!, kind);
   const result = synchronous("migrate", machine.migrate!(state, from));
   if (result === undefined || result === state) return state;
-  if (hasFormOf(result, initialStateOf(machine) as object)) return result;
+  const after = contentsOf(state!, kind);
+  const isUnchanged = after.length === before.length && after.every((part, at) => Object.is(part, before[at]));
+  const isNew = !created.includes(result as object) && (isUnchanged || kind === "object");
+  if (isNew && hasFormOf(result, initialStateOf(machine) as object)) return result;
   throw new MachineStateError(
-    "it returns a value of another form than `init` does. Return nothing if you change the state in place",
+    "it returns a value that is no new state of the form that `init` returns. If you change the state in place, return nothing",
   );
 };
 
 const copySlice = (s: Host, settings: Settings, basing: Basing, copy: Handles): void => {
   applyChanges(copy, sliceOf(basing.view));
   if (!isComplete(basing.view)) return;
-  const run = (): unknown => migrated(settings, copy.found[0]!, s.transactions!.version!);
+  const run = (): unknown => migrated(settings, copy, s.transactions!.version!);
   basing.view = uncheckedViewOf(settings.supervisor === undefined ? run() : settings.supervisor.during(run));
   basing.copy = null;
 };

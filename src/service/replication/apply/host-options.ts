@@ -170,8 +170,6 @@ export interface HostRules {
   readonly kept: <Answer>(sessions: ClientSessions<Answer>) => ClientSessions<Answer>;
   /** The state into which a snapshot is restored. It must be the empty one. */
   readonly restoredInto: <State>(empty: State, present: State) => State;
-  /** Whether a decision was made on the present state. */
-  readonly isDecidedOn: (after: number, serial: number) => boolean;
 }
 
 export const hostRules: HostRules = {
@@ -181,7 +179,6 @@ export const hostRules: HostRules = {
   remembers: () => true,
   kept: (sessions) => sessions,
   restoredInto: (empty) => empty,
-  isDecidedOn: (after, serial) => after === serial,
 };
 
 /** Options of `machineHost`. They must be the same at every replica of a service. */

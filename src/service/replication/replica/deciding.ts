@@ -146,10 +146,12 @@ export const onBaseFailed = (s: Replica, io: ReplicaIO): void => {
 };
 
 export const onMode = (s: Replica, io: ReplicaIO, settings: Settings, mode: Mode | null): void => {
-  const isNewBase = mode?.version != null && mode.version !== s.mode?.version && s.applied > s.snapshotAt;
+  const isNewVersion = mode?.version != null && mode.version !== s.mode?.version;
+  const isNewBase = isNewVersion && s.applied > s.snapshotAt;
   if (mode === null) delete s.mode;
   else s.mode = mode;
-  if (s.deciding !== undefined) s.deciding.isDue = true;
+  // A new base has no deadline yet, and may owe a policy.
+  if (isNewVersion && s.deciding !== undefined) s.deciding.isDue = true;
   // Afterwards no start replays the commands that replicas have executed, or builds the former state.
   if (isNewBase && (s.hasExecuted === true || s.snapshotRetry !== undefined)) snapshotAgain(s, io, settings);
   resumeAnswering(s, io);

@@ -1,6 +1,7 @@
 /* Says where the containers that a transaction has reached are in the state: as steps, and as text for an error. */
 import { describe } from "../../../model/index.ts";
 import { propertyPath } from "../../../model/plain/refusal.ts";
+import { plainBytes } from "../plain-bytes.ts";
 import { MachineStateError } from "../state-machine.ts";
 import { COPY, FIND, FIND_KEY, SAME, type Step } from "./changes.ts";
 import { type AnyMap, isContainer } from "./containers.ts";
@@ -20,6 +21,8 @@ const isInParent = ({ draft, parent, key, isKey, original, round }: Twin): boole
 /** The steps that find containers of the unchanged state. */
 export class Addresses {
   readonly steps: Step[] = [];
+  /** An estimate of the encoded size of the keys in the steps. */
+  bytes = 0;
   readonly #handles: Map<Twin, number>;
 
   constructor(root: Twin) {
@@ -36,6 +39,7 @@ export class Addresses {
     for (const below of unknown.reverse()) {
       const { parent, key, isKey } = below;
       const place = isContainer(key) ? [SAME, this.handleOf(twinOf(key)!)] : key;
+      this.bytes += plainBytes(place);
       this.#handles.set(below, this.steps.push([isKey ? FIND_KEY : FIND, this.#handles.get(parent!)!, place]));
     }
     return this.#handles.get(twin)!;

@@ -39,6 +39,8 @@ interface Target {
   readonly now: object;
 }
 
+const stepBytes = 16;
+
 type OpenStep = [operation: number, handle: number, ...operands: unknown[]];
 
 /** Whether a new container is likely an edited copy of the original that it replaces, as in `[...list, item]`. */
@@ -65,8 +67,12 @@ class DifferenceWriter implements ValueSource {
   }
 
   get difference(): Difference {
-    const changes = this.#addresses.steps.concat(this.#steps);
-    return { changes, bytes: this.#writer.bytes + 16 * changes.length };
+    return { changes: this.#addresses.steps.concat(this.#steps), bytes: this.#bytes };
+  }
+
+  get #bytes(): number {
+    const { steps, bytes } = this.#addresses;
+    return this.#writer.bytes + bytes + stepBytes * (steps.length + this.#steps.length);
   }
 
   handleOf(container: object): number | undefined {
@@ -84,7 +90,7 @@ class DifferenceWriter implements ValueSource {
   }
 
   #push(step: Step): void {
-    if (this.#writer.bytes >= this.#bytesMax) throw new MachineStateError(tooLargeText);
+    if (this.#bytes >= this.#bytesMax) throw new MachineStateError(tooLargeText);
     if (step.length > 2 || step[0] === CLEAR) this.#steps.push(step);
   }
 

@@ -84,7 +84,7 @@ const describeOperands = (
 /** The twin of a state's root. If the state has no draft, this builds it in one go. */
 export const draftOf = (root: object): Twin => {
   if (twinOf(root)?.draft.isDiscarded !== false) {
-    const copier = new Copier({ round: 1, reached: [], large: null, exposed: new Set(), isDiscarded: false });
+    const copier = new Copier({ round: 1, reached: [], large: null, disordered: new Set(), isDiscarded: false });
     copier.copy(root);
     copier.finish();
   }

@@ -8,7 +8,7 @@ import { watchedMap, watchedSet } from "./watched-collections.ts";
 
 const shop = () => ({ users: new Map<Loose, Loose>([["ann", { credit: 1 }]]), list: [1, 2], tags: new Set(["a"]) });
 const numbers = (count: number): number[] => Array.from({ length: count }, (_, at) => at);
-const silent = { during: (run: () => Loose) => run(), hasPromises: () => false, onFault: () => 0, onLarge: () => 0 };
+const silent = { during: (run: () => Loose) => run(), onFault: () => 0, onLarge: () => 0 };
 
 describe("a value that can't be stored is refused with its path, and leaves no trace", () => {
   it.each<[string, (state: Loose) => unknown]>([
@@ -40,7 +40,6 @@ it("a part that was kept from an earlier call is refused, and its change undone"
 
 it("what a callback writes after its transaction is undone before the next one", () => {
   const decided = new DecidedState(shop());
-  decided.supervisor = { ...silent, hasPromises: () => true };
   const [users, ann] = decided.query((state) => [state.users, state.users.get("ann")]);
   ann.credit = 99;
   users.set("cy", {});
@@ -60,6 +59,25 @@ it("a state that user code freezes can still change", () => {
   decided.query((state) => Object.freeze(state.list));
   decided.apply(new DecidedState(shop()).decide((state) => state.list.push(3)));
   expect(decided.query((state) => [state.users.get("ann").credit, [...state.list]])).toEqual([2, [1, 2, 3]]);
+});
+
+it("a query that only freezes a part has no effect", () => {
+  const decided = new DecidedState(shop());
+  decided.query((state) => Object.freeze(state.users.get("ann")));
+  decided.execute((state) => state.users.get("ann").credit++);
+  expect(decided.state.users.get("ann").credit).toBe(2);
+});
+
+it("an undone deletion leaves no trace in the order of a Map that only a built-in function reads", () => {
+  const decided = new DecidedState(new Map([["tags", new Set(["a", "b"])]]));
+  decided.query((state) => state.get("tags").delete("a"));
+  expect(decided.query((state) => [...structuredClone(state).get("tags")])).toEqual(["a", "b"]);
+});
+
+it("the keys that lead to changed records count towards the size of the changes", () => {
+  const decided = new DecidedState(new Map(numbers(170).map((id) => [`${id}`.padEnd(100_000), { count: 0 }])));
+  const countAll = (state: Loose) => state.forEach((record: Loose) => void record.count++);
+  expect(() => decided.decide(countAll)).toThrow("exceed 16 MiB");
 });
 
 it("a draft is ordinary data to built-in functions", () => {

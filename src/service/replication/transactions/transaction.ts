@@ -3,15 +3,14 @@ import { pathOf } from "./addresses.ts";
 import { sizeOf } from "./containers.ts";
 import { type Difference, differenceOf } from "./difference.ts";
 import { draftOf } from "./draft.ts";
-import { type Draft, reach, type Twin } from "./twin.ts";
+import { reach } from "./reach.ts";
+import { type Draft, refillCollection, type Twin } from "./twin.ts";
 import { differs, undo } from "./undo.ts";
 
 /** What a host adds to transactions, outside the replicated state. */
 export interface Supervisor {
   /** Runs user code, and handles the rejections of the promises that it makes. */
   readonly during: <T>(run: () => T) => T;
-  /** Whether any such promise is pending. */
-  readonly hasPromises: () => boolean;
   /** Receives the faults that user code doesn't throw itself. */
   readonly onFault: (error: Error) => void;
   /** Receives the path of an array or object that is large enough to slow down every transaction that reaches it. */
@@ -21,28 +20,33 @@ export interface Supervisor {
 /** Comparing a container takes about as long as reading this many bytes. */
 const workOfTwin = 32;
 
-const endRound = (draft: Draft, changed: () => Iterable<Twin>): void => {
-  try {
-    for (const twin of changed()) undo(twin);
-  } catch {
-    draft.isDiscarded = true;
-  }
+const endRound = (draft: Draft, changed: readonly Twin[]): void => {
+  for (const twin of changed) undo(twin);
   draft.reached = [];
   draft.large = null;
   draft.round++;
 };
 
-/** Undoes what callbacks have done to the draft since the last transaction. */
-const undoLateWrites = (draft: Draft, supervisor: Supervisor | undefined): void => {
-  const { reached, exposed } = draft;
-  if (reached.length === 0 && exposed.size === 0) return;
-  for (const twin of reached) {
-    exposed.add(twin);
+/** Undoes what callbacks have done to Maps and Sets since the last transaction, and puts all keys in order. */
+const tidy = (draft: Draft): void => {
+  const { reached, disordered } = draft;
+  if (reached.length > 0) {
     // Decisions may have added keys after the late ones, so only a refill restores the order.
-    if (twin.collection?.written) twin.collection.isCleared = true;
+    for (const { collection } of reached) if (collection?.written) collection.isCleared = true;
+    endRound(draft, reached.filter(differs));
   }
-  endRound(draft, () => exposed.values().filter(differs));
-  if (supervisor?.hasPromises() !== true) exposed.clear();
+  if (disordered.size === 0) return;
+  // Built-in functions such as `structuredClone` read a Map without its methods, so this can't wait until one is called.
+  for (const twin of disordered) if (twin.collection!.misplaced?.size) refillCollection(twin);
+  disordered.clear();
+};
+
+/** The root of a draft that equals the state. */
+const reachRoot = (state: object): Twin => {
+  const root = draftOf(state);
+  tidy(root.draft);
+  reach(root, null, null);
+  return root.draft.isDiscarded ? reachRoot(state) : root;
 };
 
 export class Transaction {
@@ -57,9 +61,7 @@ export class Transaction {
   }
 
   static run<T>(state: unknown, supervisor: Supervisor | undefined, work: (transaction: Transaction) => T): T {
-    undoLateWrites(draftOf(state as object).draft, supervisor);
-    const transaction = new Transaction(draftOf(state as object), supervisor);
-    reach(transaction.#root, null, null);
+    const transaction = new Transaction(reachRoot(state as object), supervisor);
     try {
       return supervisor === undefined ? work(transaction) : supervisor.during(() => work(transaction));
     } finally {
@@ -83,7 +85,7 @@ export class Transaction {
     return differenceOf(this.#root, this.#findChanged(), bytesMax);
   }
 
-  /** What it costs to repair the order of Maps and Sets, if a transaction reaches them before these changes do. */
+  /** What it costs to repair the order of Maps and Sets, if another transaction comes before these changes. */
   get disorderWork(): number {
     let size = 0;
     for (const { collection, original, kind } of this.#findChanged())
@@ -99,7 +101,6 @@ export class Transaction {
   #end(): void {
     const { draft } = this.#root;
     if (draft.large !== null) this.#supervisor?.onLarge(pathOf(draft.large));
-    if (this.#supervisor?.hasPromises() === true) for (const twin of draft.reached) draft.exposed.add(twin);
-    endRound(draft, () => this.#findChanged());
+    endRound(draft, this.#findChanged());
   }
 }

@@ -5,7 +5,7 @@
  * Writes to objects and arrays can't be observed, so a transaction compares all that user code could have *reached*: the
  * root, and whatever the draft's Maps have handed out, each with all its parts except the values of further Maps.
  */
-import { type AnyMap, type AnySet, type Fields, isContainer, type Kind, maps, sets } from "./containers.ts";
+import { type AnyMap, type AnySet, isContainer, type Kind, maps, sets } from "./containers.ts";
 
 export interface Draft {
   /** Identifies the current transaction, or the time between two. */
@@ -13,8 +13,8 @@ export interface Draft {
   reached: Twin[];
   /** An array or object of at least `largeSize` that this round has reached. */
   large: Twin | null;
-  /** The twins that promises of earlier transactions may still change. */
-  readonly exposed: Set<Twin>;
+  /** The Maps and Sets that have had misplaced keys since the last transaction began. */
+  readonly disordered: Set<Twin>;
   /** Set if user code has made a copy unusable, for example by freezing it. A new draft then replaces this one. */
   isDiscarded: boolean;
 }
@@ -94,54 +94,4 @@ export const refillCollection = ({ kind, original, copy, collection }: Twin): vo
     maps.clear.call(copy);
     (original as AnyMap).forEach((value, key) => void maps.set.call(copy, copyOf(key), copyOf(value)));
   }
-};
-
-const mark = (twin: Twin, parent: Twin | null, key: unknown, isKey: boolean): void => {
-  const { draft } = twin;
-  if (twin.round === draft.round) return;
-  twin.round = draft.round;
-  twin.parent = parent;
-  twin.key = key;
-  twin.isKey = isKey;
-  draft.reached.push(twin);
-};
-
-const markCollection = (twin: Twin, { misplaced, hasObjectKeys }: Collection): void => {
-  // Built-in functions such as `structuredClone` read a Map without its methods, so the order must be right from now on.
-  if (misplaced !== null && misplaced.size > 0) refillCollection(twin);
-  if (!hasObjectKeys) return;
-  let position = 0;
-  for (const key of (twin.original as AnySet).keys()) {
-    if (isContainer(key)) mark(twinOf(key)!, twin, position, true);
-    position++;
-  }
-};
-
-const largeSize = 10_000;
-
-const markParts = (twin: Twin): void => {
-  const { kind, original, collection } = twin;
-  let size = 0;
-  if (kind === "object") {
-    for (const key in original) {
-      size++;
-      const part = (original as Fields)[key];
-      if (isContainer(part)) mark(twinOf(part)!, twin, key, false);
-    }
-  } else if (kind === "array") {
-    const items = original as unknown[];
-    for (; size < items.length; size++) {
-      const item = items[size];
-      if (isContainer(item)) mark(twinOf(item)!, twin, size, false);
-    }
-  } else if (collection !== null) markCollection(twin, collection);
-  if (size >= largeSize) twin.draft.large = twin;
-};
-
-/** Records that user code has got a copy, and so can get at its parts. `parent` is null if it is unknown from where. */
-export const reach = (twin: Twin, parent: Twin | null, key: unknown): void => {
-  const { reached } = twin.draft;
-  let next = reached.length;
-  mark(twin, parent, key, false);
-  while (next < reached.length) markParts(reached[next++]!);
 };

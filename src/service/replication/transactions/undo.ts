@@ -41,7 +41,7 @@ const hasOtherContents = ({ kind, copy, original, collection }: Twin): boolean =
 /** Compares only a container's own contents. Its parts have twins of their own. */
 export const differs = (twin: Twin): boolean => {
   try {
-    return hasOtherContents(twin);
+    return hasOtherContents(twin) || !Object.isExtensible(twin.copy);
   } catch {
     // User code has added a getter that throws.
     return true;
@@ -71,13 +71,16 @@ const undoItems = (copy: unknown[], original: unknown[]): void => {
   while (copy.length < original.length) copy.push(copyOf(original[copy.length]));
 };
 
-const undoKey = ({ kind, copy, original, collection }: Twin, key: unknown, wasDeleted: boolean): void => {
+const undoKey = (twin: Twin, key: unknown, wasDeleted: boolean): void => {
+  const { kind, copy, original, collection, draft } = twin;
   const originalKey = originalOf(key);
   if (!(original as AnySet).has(originalKey)) return void (kind === "map" ? maps : sets).delete.call(copy, key);
   if (kind === "map") maps.set.call(copy, key, copyOf((original as AnyMap).get(originalKey)));
   else sets.add.call(copy, key);
+  if (!wasDeleted) return;
   // Moving the key back would cost as much as the Map is large, and the decision usually deletes it again at once.
-  if (wasDeleted) collection!.misplaced = (collection!.misplaced ?? new Set()).add(originalKey);
+  collection!.misplaced = (collection!.misplaced ?? new Set()).add(originalKey);
+  draft.disordered.add(twin);
 };
 
 const undoCollection = (twin: Twin): void => {
@@ -89,14 +92,20 @@ const undoCollection = (twin: Twin): void => {
   deleteProperties(twin.copy);
 };
 
-/** @throws if user code has made that impossible, for example by freezing the copy. */
-export const undo = (twin: Twin): void => {
+const undoContents = (twin: Twin): void => {
   const { kind, copy, original } = twin;
   if (kind === "array") undoItems(copy as unknown[], original as unknown[]);
   else if (kind === "bytes") (copy as Uint8Array).set(original as Uint8Array);
-  else if (kind !== "object") undoCollection(twin);
-  else {
-    undoFields(copy as Fields, original as Fields);
-    if (differs(twin)) throw new TypeError("a field has become an accessor");
+  else if (kind === "object") undoFields(copy as Fields, original as Fields);
+  else undoCollection(twin);
+};
+
+/** Discards the draft if user code has made that impossible, for example by freezing the copy or by adding a setter. */
+export const undo = (twin: Twin): void => {
+  try {
+    undoContents(twin);
+    twin.draft.isDiscarded ||= twin.kind === "object" ? differs(twin) : !Object.isExtensible(twin.copy);
+  } catch {
+    twin.draft.isDiscarded = true;
   }
 };

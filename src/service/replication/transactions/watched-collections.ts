@@ -4,7 +4,8 @@
  */
 import { onlyWatches } from "../../../model/plain/realm.ts";
 import { type AnyMap, type AnySet, isContainer, maps, sets } from "./containers.ts";
-import { type Collection, reach, type Twin, twinOf } from "./twin.ts";
+import { reach } from "./reach.ts";
+import { type Collection, type Twin, twinOf } from "./twin.ts";
 
 /** User code may have kept the collection from an earlier call. Its changes must then be undone too. */
 const reachedTwinOf = (collection: object): Twin => {

@@ -1,3 +1,4 @@
+import { describe } from "../../../model/index.ts";
 import { isError } from "../../../model/plain/realm.ts";
 import type { HostEvent } from "../../host/index.ts";
 import { withAddress } from "../../host/transport/remote-address.ts";
@@ -7,9 +8,12 @@ import { diskEventText } from "./disk-events.ts";
 import type { LogLevel, ReplicaEvent } from "./replica-event.ts";
 import { waitingText } from "./waiting-replica.ts";
 
+/** `String` throws for an object without a prototype. */
+const textOf = (value: unknown): string => (typeof value === "object" ? describe(value) : String(value));
+
 /** The message of an error in the user's code, with its position. */
 const thrownText = (error: unknown): string =>
-  isError(error) ? `${error.message} (${/\n\s*(at .*)/.exec(error.stack ?? "")?.[1] ?? error.name})` : String(error);
+  isError(error) ? `${error.message} (${/\n\s*(at .*)/.exec(error.stack ?? "")?.[1] ?? error.name})` : textOf(error);
 
 /**
  * The warning about access control without TLS. `quorate auth enable` refuses that combination, but a restore or a

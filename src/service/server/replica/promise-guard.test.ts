@@ -13,8 +13,8 @@ it("handles the promises of a call and of its callbacks, and no others", async (
     throw "at the end";
   };
   guard.during(() => void work());
-  expect(guard.hasPromises()).toBe(true);
+  expect(guard.isActive).toBe(true);
   await Promise.reject("of the application").catch(() => undefined);
-  await until(() => !guard.hasPromises());
+  await until(() => !guard.isActive);
   expect(errors).toEqual(new Set(["in a callback", "at the end"]));
 });

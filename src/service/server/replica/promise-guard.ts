@@ -19,7 +19,10 @@ export class PromiseGuard {
     this.#onRejection = onRejection;
   }
 
-  readonly hasPromises = (): boolean => this.#pending > 0;
+  /** Whether the hooks are on. */
+  get isActive(): boolean {
+    return this.#stopHooks !== null;
+  }
 
   readonly during = <T>(run: () => T): T => {
     this.#stopHooks ??= promiseHooks.onInit(this.#onInit) as () => void;
@@ -43,7 +46,7 @@ export class PromiseGuard {
     if (unhandled.length > 0 && this.#pending === 0) this.#followCallbacks();
     if (unhandled.length > 0) this.#unhandled = [];
     this.#pending += unhandled.length;
-    for (const promise of unhandled) void promise.catch(this.#onRejection).then(this.#onSettled);
+    for (const promise of unhandled) void promise.catch(this.#onRejection).then(this.#onSettled, this.#onSettled);
     this.#stopIfIdle();
   }
 

@@ -7,7 +7,7 @@ const largePathsMax = 10;
 
 /** Keeps the promises of a user's state machine from ending the process, and logs what its author should know. */
 export const supervisorOf = (log: Pick<ReplicaLog, "note">, onError: (error: unknown) => void): Supervisor => {
-  const { during, hasPromises } = new PromiseGuard(onError);
+  const { during } = new PromiseGuard(onError);
   const largePaths = new Set<string>();
   const onLarge = (path: string): void => {
     if (largePaths.has(path) || largePaths.size === largePathsMax) return;
@@ -15,5 +15,5 @@ export const supervisorOf = (log: Pick<ReplicaLog, "note">, onError: (error: unk
     const text = `${path} is large, and each call that can reach it must compare all of it: keep its items in a Map instead`;
     log.note("faults", "warn", text);
   };
-  return { during, hasPromises, onFault: onError, onLarge };
+  return { during, onFault: onError, onLarge };
 };

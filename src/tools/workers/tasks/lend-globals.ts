@@ -14,22 +14,26 @@ let isWrapped = false;
 const replace = (owner: object, name: string, value: object): void =>
   void Object.defineProperty(owner, name, { value, configurable: true, writable: true });
 
-/** Code may keep a reference to the wrapper, so it stays for good, and passes on the calls of all other code. */
+/**
+ * Code may keep a reference to the proxy, so it stays for good. Between the calls of a state machine it has no trap, and so
+ * adds no frame to the stack, from which a forbidden function learns its caller.
+ */
+const trapping = (target: object, name: "apply" | "construct", trap: Callable): object =>
+  new Proxy(target, Object.defineProperty({}, name, { get: () => (current === null ? undefined : trap) }));
+
 const wrap = (owner: object, name: string, standInOf: (standIns: StandIns) => Callable): void => {
-  const apply = (target: Callable, self: unknown, args: never[]): unknown =>
-    Reflect.apply(current === null ? target : standInOf(current), self, args);
-  replace(owner, name, new Proxy(Reflect.get(owner, name) as Callable, { apply }));
+  const apply = (_target: Callable, self: unknown, args: never[]): unknown =>
+    Reflect.apply(standInOf(current!), self, args);
+  replace(owner, name, trapping(Reflect.get(owner, name), "apply", apply));
 };
 
 const wrapDate = (): void => {
-  const construct = (target: DateConstructor, args: unknown[], subclass: DateConstructor): object => {
-    if (current === null) return Reflect.construct(target, args, subclass);
-    return Reflect.construct(RealDate, args.length > 0 ? args : [current.nowMs()], subclass);
-  };
+  const construct = (_target: DateConstructor, args: unknown[], subclass: DateConstructor): object =>
+    Reflect.construct(RealDate, args.length > 0 ? args : [current!.nowMs()], subclass);
   wrap(RealDate, "now", ({ nowMs }) => nowMs);
   wrap(RealDate, "parse", () => parse);
   wrap(RealDate, "UTC", () => UTC);
-  replace(globalThis, "Date", new Proxy(Date, { construct }));
+  replace(globalThis, "Date", trapping(Date, "construct", construct));
 };
 
 /** If possible, call this before a state machine loads, since it may keep a reference to such a function. */
