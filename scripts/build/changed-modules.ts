@@ -204,8 +204,8 @@ export const changedModules: { readonly [bug: string]: readonly ChangedRule[] } 
   ],
   "service/counts-refused-commands": [
     changed(
-      "service/replication/replica/commands.ts",
-      'if (waiting.kind === "execute") s.commands -= waiting.commands;',
+      "service/replication/replica/proposals.ts",
+      'if (waiting.kind === "execute") endFlight(s, io, waiting);',
       "",
       "Refused commands are no longer pending.",
     ),
