@@ -28,7 +28,11 @@ export const releases = {
       "src/service/host/transport/upgrade-window",
       "src/service/replication/entry",
     ],
-    works: tests(upgrades, "a rolling upgrade, with a rollback", "a custom state machine keeps its state"),
+    works: tests(
+      upgrades,
+      "a rolling upgrade, with a rollback",
+      "a custom state machine under load moves to transactions",
+    ),
     refuses: ["test/released/downgrade.slow.test.ts", "test/e2e/service/older-replicas.test.ts"],
   },
   "releases: names and JSON": {

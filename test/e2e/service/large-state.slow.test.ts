@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
 import { testCluster } from "../../../src/entries/testing/start-cluster.ts";
 import { type StateMachine, slicingOf } from "../../../src/service/replication/index.ts";
+import { executedByAll } from "../../support/executed.ts";
 import { eventually } from "../processes/replica-processes.ts";
 
 const mebibyte = 2 ** 20;
@@ -14,13 +15,16 @@ const blobs: StateMachine<Uint8Array[], number, number, null, number> = {
   query: (state) => state.length,
 };
 
-it("a replica catches up from a state without slicing that is larger than a message", async () => {
-  await using cluster = await testCluster(blobs, { snapshotEvery: 20, electionTimeoutMs: 2_000 });
+it.each([
+  ["in one chunk", executedByAll(blobs)],
+  ["in the slices of transactions", blobs],
+])("a replica catches up from a state that is larger than a message, %s", async (_, machine) => {
+  await using cluster = await testCluster(machine, { snapshotEvery: 20, electionTimeoutMs: 2_000 });
   const leader = await cluster.leader();
   const behind = (leader + 1) % 3;
   await cluster.stop(behind);
   const client = cluster.client;
-  await client.execute(70 * mebibyte);
+  for (let count = 0; count < 7; count++) await client.execute(10 * mebibyte);
   for (let count = 0; count < 40; count++) await client.execute(1);
   const { applied } = cluster.status(await cluster.leader())!;
   await cluster.restart(behind);
