@@ -12,11 +12,8 @@ import { resumeAnswering } from "./answering.ts";
 import { propose, refuseQueued, refuseWaiting } from "./proposals.ts";
 import type { Replica, ReplicaIO, Settings, TransactionOptions } from "./replica-options.ts";
 import { countOf, type Deciding, entriesOf, everyMemberKnows, type Sent, type Waiting } from "./replica-state.ts";
-import { snapshotAgain } from "./snapshots.ts";
+import { nextRetryDelayMs, snapshotAgain } from "./snapshots.ts";
 import { hasRoomForDecision, lacksSpace } from "./space.ts";
-
-const retryMsMin = 1_000;
-const retryMsMax = 60_000;
 
 const waitingFor = (sent: readonly Sent[]): Waiting => ({
   kind: "execute",
@@ -138,7 +135,7 @@ export const onBaseSliced = (s: Replica, io: ReplicaIO, entry: Entry | null): vo
 /** A command may repair the state, so the leader tries again. */
 export const onBaseFailed = (s: Replica, io: ReplicaIO): void => {
   const deciding = s.deciding!;
-  const delayMs = deciding.retry === null ? retryMsMin : Math.min(2 * deciding.retry.delayMs, retryMsMax);
+  const delayMs = nextRetryDelayMs(deciding.retry?.delayMs);
   deciding.retry = { atMs: s.ledMs + delayMs, delayMs };
   deciding.isBusy = false;
   // This entry drops the slices so far, and thaws a frozen state.

@@ -123,10 +123,14 @@ export const snapshotAgain = (s: Replica, io: ReplicaIO, settings: Settings): vo
 const retryMsMin = 1_000;
 const retryMsMax = 60_000;
 
+/** The delay before a state that could not be saved is tried again. */
+export const nextRetryDelayMs = (lastDelayMs: number | undefined): number =>
+  lastDelayMs === undefined ? retryMsMin : Math.min(2 * lastDelayMs, retryMsMax);
+
 /** The state can't be saved. The replica keeps its log, and tries again, since a later command may repair the state. */
 export const onSnapshotFailed = (s: Replica, io: ReplicaIO): void => {
   abandonSnapshot(s, io);
-  const delayMs = s.snapshotRetry === undefined ? retryMsMin : Math.min(2 * s.snapshotRetry.delayMs, retryMsMax);
+  const delayMs = nextRetryDelayMs(s.snapshotRetry?.delayMs);
   s.snapshotRetry = { delayMs, isWaiting: true };
   io.timers.retrySnapshot.set(delayMs);
   if (s.isStopping === true) io.up.stopPrepared!();
